@@ -2,18 +2,16 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { argoApplications, customResources } from '../synth/custom-resources';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
-import { texts } from '../synth/terraform-json';
 
-/** A Kubernetes Secret with values from Vault. */
+/** Values from Vault in the cluster. */
 export interface Copy {
   readonly namespace: string;
-  /** Name of the Kubernetes Secret. */
+  /** Name of the Kubernetes Secret, or of the volume in memory. */
   readonly secret: string;
   /** API path of the values. */
   readonly path: string;
   readonly fields: readonly string[];
-  /** Operator that makes the copy. */
-  readonly by: 'Vault Secrets Operator' | 'External Secrets Operator';
+  readonly by: 'Vault Secrets Operator' | 'External Secrets Operator' | 'cert-manager' | 'CSI driver' | 'Vault Agent';
 }
 
 /** Where each kind of resource reads in a mount. */
@@ -30,11 +28,16 @@ const resource = z.object({
   }),
 });
 
-/** Copies that operators make, by namespace and name. */
+/** All deliveries, by namespace and name. */
 export function copiesOf(stacks: readonly SynthesizedStack[]): readonly Copy[] {
-  return [...vaultSecrets(stacks), ...externalSecrets(stacks)].sort((a, b) =>
-    `${a.namespace}/${a.secret}` < `${b.namespace}/${b.secret}` ? -1 : 1,
-  );
+  const inGit = argoApplications(stacks).flatMap(({ resources }) => resources);
+  const objects = [
+    ...inGit,
+    ...customResources(stacks, /vaultAuthRef|serviceAccountRef|secretStoreRef|secretPath|vault-agent/),
+  ];
+  return [vaultSecrets, externalSecrets, certificates, mounted, byAgents]
+    .flatMap((find) => find(objects))
+    .sort((a, b) => (`${a.namespace}/${a.secret}` < `${b.namespace}/${b.secret}` ? -1 : 1));
 }
 
 const store = z.object({
@@ -53,18 +56,11 @@ const externalSecret = z.object({
 });
 
 /** Copies of the External Secrets Operator. */
-function externalSecrets(stacks: readonly SynthesizedStack[]): readonly Copy[] {
-  const inGit = argoApplications(stacks).flatMap(({ resources }) => resources);
-  const objects = [...inGit, ...(inGit.length > 0 ? customResources(stacks) : [])];
+function externalSecrets(objects: readonly object[]): readonly Copy[] {
   const mounts = new Map(
-    objects.flatMap((one) => {
-      const { data } = store.safeParse(one);
-      return data ? [[keyOf(data.kind, data.metadata), data.spec.provider.vault.path] as const] : [];
-    }),
+    matching(objects, store).map(({ kind, metadata, spec }) => [keyOf(kind, metadata), spec.provider.vault.path]),
   );
-  return objects.flatMap((one) => {
-    const { data } = externalSecret.safeParse(one);
-    if (!data) return [];
+  return matching(objects, externalSecret).map((data) => {
     const { secretStoreRef, target, data: fields } = data.spec;
     const { namespace } = data.metadata;
     return {
@@ -83,22 +79,64 @@ function keyOf(kind: string, { name, namespace }: { readonly name: string; reado
 }
 
 /** Copies of the Vault Secrets Operator. */
-function vaultSecrets(stacks: readonly SynthesizedStack[]): readonly Copy[] {
-  return stacks
-    .flatMap((stack) => stack.resources('helm_release'))
-    .flatMap(({ config }) => texts(config['values']))
-    .filter((values) => values.includes('vaultAuthRef'))
-    .flatMap((values) => parse(values).resources as readonly unknown[])
-    .flatMap((one) => {
-      const { data } = resource.safeParse(one);
-      if (!data) return [];
-      const { mount, role, path = role, destination } = data.spec;
-      return {
-        namespace: data.metadata.namespace,
-        secret: destination.name,
-        path: `${mount}/${folders[data.kind]}${path}`,
-        fields: destination.transformation.includes.map((pattern) => pattern.replace(/[\^$\\]/g, '')),
-        by: 'Vault Secrets Operator',
-      };
-    });
+function vaultSecrets(objects: readonly object[]): readonly Copy[] {
+  return matching(objects, resource).map((data) => {
+    const { mount, role, path = role, destination } = data.spec;
+    return {
+      namespace: data.metadata.namespace,
+      secret: destination.name,
+      path: `${mount}/${folders[data.kind]}${path}`,
+      fields: destination.transformation.includes.map((pattern) => pattern.replace(/[\^$\\]/g, '')),
+      by: 'Vault Secrets Operator',
+    };
+  });
+}
+
+const metadata = z.object({ name: z.string(), namespace: z.string() });
+const ofKind = <Spec extends z.ZodRawShape>(kind: string, spec: Spec) =>
+  z.object({ kind: z.literal(kind), metadata, spec: z.object(spec) });
+const issuer = ofKind('Issuer', { vault: z.object({ path: z.string() }) });
+const providerClass = ofKind('SecretProviderClass', { parameters: z.object({ objects: z.string() }) });
+const withAgent = ofKind('Deployment', {
+  template: z.object({ metadata: z.object({ annotations: z.object({ 'vault-agent': z.string() }) }) }),
+});
+
+function certificates(objects: readonly object[]): readonly Copy[] {
+  return matching(objects, issuer).map(({ metadata: { name, namespace }, spec }) => ({
+    namespace,
+    secret: name,
+    path: spec.vault.path,
+    fields: ['tls.crt', 'tls.key'],
+    by: 'cert-manager',
+  }));
+}
+
+function mounted(objects: readonly object[]): readonly Copy[] {
+  return matching(objects, providerClass).map(({ metadata: { name, namespace }, spec }) => {
+    const files: readonly Record<'secretPath' | 'secretKey', string>[] = parse(spec.parameters.objects);
+    return {
+      namespace,
+      secret: name,
+      path: files[0]!.secretPath,
+      fields: files.map(({ secretKey }) => secretKey),
+      by: 'CSI driver',
+    };
+  });
+}
+
+function byAgents(objects: readonly object[]): readonly Copy[] {
+  return matching(objects, withAgent).flatMap(({ metadata: { namespace }, spec }) => {
+    const copies = new Map<string, Copy>();
+    for (const { destination, contents } of JSON.parse(spec.template.metadata.annotations['vault-agent']).template) {
+      const [, secret, field = ''] = /^\/run\/secrets\/(.+)\/(.+)$/.exec(destination) ?? [];
+      if (!secret) continue;
+      const fields = [...(copies.get(secret)?.fields ?? []), field];
+      copies.set(secret, { namespace, secret, path: contents.split('"')[1], fields, by: 'Vault Agent' });
+    }
+    return [...copies.values()];
+  });
+}
+
+function matching<Found>(objects: readonly object[], schema: z.ZodType<Found>): readonly Found[] {
+  return objects.flatMap((one) => schema.safeParse(one).data ?? []);
 }

@@ -95,8 +95,19 @@ const throughAws =
   'A role that administers the cluster can log in as every service account. Whoever can assume a role, or change who can, has its access.';
 
 const throughKubernetes =
-  'Whoever can read Secrets in a namespace can read its copies. The operators that make them can read and change every Secret of the cluster.';
-const asEveryAccount = 'The Vault Secrets Operator can also log in as every service account.';
+  'Whoever can read Secrets in a namespace can read its copies. Whoever can create pods there can also read its volumes.';
+
+/** What each deliverer creates, and what an attacker can do with its own permissions. */
+const deliverers: Readonly<Record<Copy['by'], readonly [creates: string, can: string]>> = {
+  'Vault Secrets Operator': ['Secret', 'read and change every Secret, log in as every service account'],
+  'External Secrets Operator': [
+    'Secret',
+    'read and change every Secret, log in with the service accounts of its stores',
+  ],
+  'cert-manager': ['Secret', 'read and change every Secret, log in as the workloads that get certificates'],
+  'CSI driver': ['volume', 'read every Secret, log in as every service account, act as root on its nodes'],
+  'Vault Agent': ['volume', 'do only what the workload of its pod can'],
+};
 
 /** The report for people. Each fact has a line, so that pull requests show what changes. */
 export function pageOf({ environment, iamRoles, principals, rules, copies, unread }: AccessReport): string {
@@ -108,12 +119,17 @@ export function pageOf({ environment, iamRoles, principals, rules, copies, unrea
     ...(iamRoles.length > 0 ? ['', '## Who has access through AWS', '', throughAws, '', '### IAM roles', ''] : []),
     ...iamRoles.map(({ arn, access }) => `- ${code(arn)}: ${access.join(', ')}`),
     ...(copies.length > 0 ? ['', '## Copies in Kubernetes', '', throughKubernetes] : []),
-    ...(copies.some(({ by }) => by === 'Vault Secrets Operator') ? [asEveryAccount] : []),
+    ...[...new Set(copies.map(({ by }) => by))]
+      .sort()
+      .flatMap((by) => ['', `### ${by}`, '', `- can, with its own permissions: ${deliverers[by][1]}`]),
     ...[...new Set(copies.map(({ namespace }) => namespace))].flatMap((namespace) => [
       ...['', `### Namespace ${code(namespace)}`, ''],
       ...copies
         .filter((copy) => copy.namespace === namespace)
-        .map(({ secret, path, fields }) => `- has the Secret ${code(secret)} from ${code(path)}: ${fields.join(', ')}`),
+        .map(
+          ({ secret, path, fields, by }) =>
+            `- has the ${deliverers[by][0]} ${code(secret)} from ${code(path)}, by ${by}: ${fields.join(', ')}`,
+        ),
     ]),
     ...['', '## Who can escalate privileges'],
     ...escalating.flatMap(({ name, escalations }) => [

@@ -1,5 +1,7 @@
 import type { EnvironmentInput } from './environment';
 
+const withDatabase = { applications: true, connects: { 5432: ['10.48.0.0/16'] } };
+
 /** Recovers prod: its Vault is restored from prod's snapshots, and unsealed by the replica of prod's key, in prod's account. */
 export const dr = {
   name: 'dr',
@@ -14,7 +16,11 @@ export const dr = {
   // Its Vault is empty until a failover, and then has the configuration of prod.
   compliance: false,
   namespaces: {
-    kgc: { owner: 'kgc', vault: true, callers: { 8080: ['load-balancer'] } },
+    kgc: { owner: 'kgc', applications: true, callers: { 8080: ['load-balancer'] } },
+    ecommerce: { owner: 'shop', applications: true, callers: { 5432: ['ecommerce', 'vault'] } },
+    'milk-tracker': { owner: 'smart-dairy', ...withDatabase },
+    'delivery-service': { owner: 'smart-dairy', ...withDatabase },
+    'payment-service': { owner: 'smart-dairy', ...withDatabase },
     production: { owner: 'myapp', callers: { 8080: ['load-balancer'] } },
   },
   gitops: {},

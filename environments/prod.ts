@@ -1,5 +1,7 @@
 import type { EnvironmentInput } from './environment';
 
+const withDatabase = { applications: true, connects: { 5432: ['10.0.0.0/16'] } };
+
 export const prod = {
   name: 'prod',
   account: '111122223333',
@@ -39,7 +41,11 @@ export const prod = {
     certificateArns: ['arn:aws:acm:ap-southeast-1:111122223333:certificate/00000000-0000-4000-8000-000000000000'],
   },
   namespaces: {
-    kgc: { owner: 'kgc', vault: true, callers: { 8080: ['load-balancer'] } },
+    kgc: { owner: 'kgc', applications: true, callers: { 8080: ['load-balancer'] } },
+    ecommerce: { owner: 'shop', applications: true, callers: { 5432: ['ecommerce', 'vault'] } },
+    'milk-tracker': { owner: 'smart-dairy', ...withDatabase },
+    'delivery-service': { owner: 'smart-dairy', ...withDatabase },
+    'payment-service': { owner: 'smart-dairy', ...withDatabase },
     production: { owner: 'myapp', callers: { 8080: ['load-balancer'] } },
   },
   gitops: {},

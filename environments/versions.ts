@@ -86,11 +86,13 @@ const certManagerImage = (component: string) => ({
   tag: certManagerVersion,
 });
 
+const vaultChart = { repository: 'https://helm.releases.hashicorp.com', name: 'vault', version: '0.34.1' } as const;
+const vaultImage = { repository: 'docker.io/hashicorp/vault', tag: '2.0.4' } as const;
 const externalSecretsImage = { repository: 'ghcr.io/external-secrets/external-secrets', tag: 'v2.9.0' };
 
 /** Helm charts, with the repositories of their publishers. An environment can use a mirror or a folder instead. */
 export const charts = {
-  vault: { repository: 'https://helm.releases.hashicorp.com', name: 'vault', version: '0.34.1' },
+  vault: vaultChart,
   certManager: {
     repository: 'oci://quay.io/jetstack/charts',
     name: 'cert-manager',
@@ -190,6 +192,24 @@ export const charts = {
     images: { image: { repository: 'docker.io/falcosecurity/falco', tag: '0.44.1' } },
   },
   /** Helm never upgrades the custom resource definitions of this chart either. */
+  csiDriver: {
+    repository: 'https://kubernetes-sigs.github.io/secrets-store-csi-driver/charts',
+    name: 'secrets-store-csi-driver',
+    version: '1.5.5',
+    images: {
+      'linux.image': { repository: 'registry.k8s.io/csi-secrets-store/driver', tag: 'v1.5.5' },
+      'linux.registrarImage': { repository: 'registry.k8s.io/sig-storage/csi-node-driver-registrar', tag: 'v2.13.0' },
+      'linux.livenessProbeImage': { repository: 'registry.k8s.io/sig-storage/livenessprobe', tag: 'v2.15.0' },
+    },
+  },
+  csiProvider: {
+    ...vaultChart,
+    images: {
+      'csi.image': { repository: 'docker.io/hashicorp/vault-csi-provider', tag: '1.7.4' },
+      'csi.agent.image': vaultImage,
+    },
+  },
+  /** Helm never upgrades the custom resource definitions of this chart either. */
   gatekeeper: {
     repository: 'https://open-policy-agent.github.io/gatekeeper/charts',
     name: 'gatekeeper',
@@ -200,7 +220,7 @@ export const charts = {
 
 /** Container images. Their names include the registry, because admission policies approve registries. */
 export const images = {
-  vault: { repository: 'docker.io/hashicorp/vault', tag: '2.0.4' },
+  vault: vaultImage,
   awsCli: { repository: 'public.ecr.aws/aws-cli/aws-cli', tag: '2.31.39' },
   veleroPlugin: { repository: 'docker.io/velero/velero-plugin-for-aws', tag: 'v1.14.3' },
   node: { repository: 'public.ecr.aws/docker/library/node', tag: '24.11.1-alpine' },

@@ -96,13 +96,7 @@ export class Deployment {
       say(line);
     };
     const logFile = join(regionFolder, 'logs/commands.log');
-    const child = new Child({
-      name: command[0],
-      command,
-      env: { ...this.variables, ...env },
-      logFile,
-      onLine,
-    });
+    const child = new Child({ name: command[0], command, env: { ...this.variables, ...env }, logFile, onLine });
     if ((await child.exitCode) === 0) return undefined;
     throw new Error(lines.slice(-15).join('\n'));
   }
@@ -175,24 +169,18 @@ export class Deployment {
   }
 
   /** Forwards port 8200 to a pod of Vault, for as long as the region exists. */
-  private async reachVault(): Promise<void> {
+  async reachVault(): Promise<void> {
     const { region } = this.environment;
     const ca = join(regionFolder, 'vault-ca.crt');
     const cluster = ['--region', region, '--name', nameOf(this.environment)];
     await this.execute(['aws', 'eks', 'update-kubeconfig', ...cluster]);
     const certificate = 'kubectl get configmap vault-ca --namespace vault --output jsonpath="{.data.ca\\.crt}"';
     // Otherwise, the job runs every ten minutes.
-    await this.execute([
-      'kubectl',
-      'create',
-      'job',
-      'vault-ca-now',
-      '--namespace=vault',
-      '--from=cronjob/vault-ca-publisher',
-    ]);
+    await this.execute(['kubectl', 'create', 'job', 'vault-ca-now', '-nvault', '--from=cronjob/vault-ca-publisher']);
     await this.execute(['sh', '-c', `until ${certificate} | grep . > ${ca}; do sleep 1; done`]);
+    if (this.forward) await this.forward.kill();
     // It fails only when the region is being stopped.
-    this.forwardPort().catch(() => {});
+    else this.forwardPort().catch(() => {});
     Object.assign(this.variables, {
       VAULT_ADDR: 'https://127.0.0.1:8200',
       TF_VAR_vault_address: 'https://127.0.0.1:8200',

@@ -1,8 +1,8 @@
 import type { App } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import { ArgoApplication } from '../constructs/delivery/argo-application';
-import { Delivery } from '../constructs/delivery/delivery';
-import { SecretStore } from '../constructs/delivery/external-secrets';
+import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
+import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
 import { AwsEngine } from '../constructs/vault/engines/aws-engine';
 import { DatabaseConnection } from '../constructs/vault/engines/database-connection';
 import type { Environment } from '../environments/environment';
@@ -10,6 +10,7 @@ import { tenants } from '../tenants';
 import { AdmissionStack } from './admission-stack';
 import { BootstrapStack } from './bootstrap-stack';
 import { ClusterStack } from './cluster-stack';
+import { needsOfDeliveries } from './deliveries';
 import { GitopsStack } from './gitops-stack';
 import { MonitoringStack } from './monitoring-stack';
 import { autoscaledGroups } from './names';
@@ -29,35 +30,31 @@ import { VaultStack } from './vault-stack';
  *
  * @throws Error for a delivery into a namespace that the environment does not have, and for a database that no tenant connects to.
  */
-export function addStacks(app: App, environment: Environment): void {
-  const network = new NetworkStack(app, environment);
-  const seal = new SealStack(app, environment);
-  const { cluster } = new ClusterStack(app, environment, network);
-  const tenantStacks = environment.tenants.map((name) => new TenantStack(app, environment, name, tenants[name]));
+export function addStacks(app: App, given: Environment): void {
+  const network = new NetworkStack(app, given);
+  const seal = new SealStack(app, given);
+  const { cluster } = new ClusterStack(app, given, network);
+  const tenantStacks = given.tenants.map((name) => new TenantStack(app, given, name, tenants[name]));
   const ofTenants = tenantStacks.flatMap((stack) => stack.node.findAll());
+  const { environment, operators, stores } = needsOfDeliveries(given, ofTenants);
   const awsTenants = environment.tenants.filter((_, index) =>
     tenantStacks[index]!.node.findAll().some((one) => one instanceof AwsEngine),
   );
   const bootstrap = new BootstrapStack(app, environment, awsTenants);
-  // Without Argo CD, its applications do not exist.
-  const deliveries = ofTenants
-    .filter((one) => one instanceof Delivery)
-    .filter(({ workload }) => environment.gitops || !workload.argoApplication);
-  checkNamespaces(environment, deliveries);
-  const delivers = deliveries.some(({ by }) => by === 'operator');
-  const stores = ofTenants
-    .filter((one) => one instanceof SecretStore)
-    .filter(({ login }) => environment.gitops || !login.argoApplication);
-  const copies = stores.length > 0;
-  const platform = new PlatformStack(app, environment, { cluster, vpcId: network.vpcId, delivers, copies });
+  const platform = new PlatformStack(app, environment, { cluster, vpcId: network.vpcId, operators });
   const snapshots = new SnapshotsStack(app, environment);
-  const vaultServer = new VaultServerStack(app, environment, { cluster, sealKeyArn: seal.keyArn, snapshots });
+  const vaultServer = new VaultServerStack(app, environment, {
+    cluster,
+    sealKeyArn: seal.keyArn,
+    snapshots,
+    operators,
+  });
   for (const first of [network, seal, snapshots]) first.addDependency(bootstrap);
   vaultServer.addDependency(platform);
   if (environment.monitoring) {
-    new MonitoringStack(app, environment, environment.monitoring).addDependency(vaultServer);
+    new MonitoringStack(app, environment, { ...environment.monitoring, operators }).addDependency(vaultServer);
   }
-  if (copies || environment.gitops) {
+  if (operators.includes(externalSecrets)) {
     const applications = ofTenants.filter((one) => one instanceof ArgoApplication);
     const gitops = new GitopsStack(app, environment, { stores, applications });
     gitops.addDependency(platform);
@@ -65,7 +62,7 @@ export function addStacks(app: App, environment: Environment): void {
   }
   const { enforcement } = environment.admission;
   if (enforcement !== 'off') new AdmissionStack(app, environment, enforcement).addDependency(platform);
-  const vault = new VaultStack(app, environment, delivers);
+  const vault = new VaultStack(app, environment, operators.includes(vaultSecretsOperator.namespace));
   vault.addDependency(vaultServer);
   for (const stack of tenantStacks) stack.addDependency(vault);
   vault.node.addValidation({ validate: () => namesTakenTwice([vault, ...tenantStacks]) });
@@ -74,20 +71,11 @@ export function addStacks(app: App, environment: Environment): void {
     new OperationsStack(app, environment, {
       cluster,
       backupKeyArn: snapshots.backupKeyArn,
-      platformPrograms: Object.keys(platformNamespaces(environment, delivers, copies)),
+      platformPrograms: Object.keys(platformNamespaces(environment, operators)),
       insideVault: [...vault.node.findAll(), ...ofTenants],
     }).addDependency(platform);
   }
   checkDatabases(environment, ofTenants);
-}
-
-function checkNamespaces({ name, namespaces }: Environment, deliveries: readonly Delivery[]): void {
-  for (const { node, workload } of deliveries) {
-    if (Object.hasOwn(namespaces, workload.namespace)) continue;
-    throw new Error(
-      `${node.path}: '${workload.namespace}' is not a namespace of this environment. Add it to namespaces in environments/${name}.ts.`,
-    );
-  }
 }
 
 function checkDatabases({ name, databases }: Environment, ofTenants: readonly IConstruct[]): void {

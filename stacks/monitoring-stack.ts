@@ -3,8 +3,21 @@ import { backupAlerts } from '../constructs/backup/alerts';
 import { autoscalerAlerts, clusterAlerts } from '../constructs/cluster/alerts';
 import { clusterDashboard } from '../constructs/cluster/dashboard';
 import { complianceAlerts } from '../constructs/compliance/alerts';
-import { argoCdAlerts, externalSecretsAlerts } from '../constructs/delivery/alerts';
-import { externalSecretsDashboard } from '../constructs/delivery/dashboard';
+import {
+  argoCdAlerts,
+  certManagerAlerts,
+  csiAlerts,
+  externalSecretsAlerts,
+  vaultSecretsOperatorAlerts,
+} from '../constructs/delivery/alerts';
+import { csiDriver } from '../constructs/delivery/csi';
+import {
+  argoCdDashboard,
+  certManagerDashboard,
+  csiDashboard,
+  externalSecretsDashboard,
+  vaultSecretsOperatorDashboard,
+} from '../constructs/delivery/dashboards';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import type { Alert } from '../constructs/monitoring/alert';
 import type { AlertRoutes } from '../constructs/monitoring/alert-routes';
@@ -15,6 +28,7 @@ import { PrometheusStack } from '../constructs/monitoring/prometheus-stack';
 import { admissionAlerts, admissionDashboard, admissionMetrics } from '../constructs/platform/admission-monitoring';
 import { argoCd } from '../constructs/platform/argo-cd';
 import { admissionNamespace } from '../constructs/platform/constraints';
+import { podMonitor } from '../constructs/platform/kinds/pod-monitor';
 import { serviceMonitor } from '../constructs/platform/kinds/service-monitor';
 import { runtimeAlerts } from '../constructs/runtime-security/alerts';
 import { runtimeDashboard } from '../constructs/runtime-security/dashboard';
@@ -22,6 +36,7 @@ import { VaultMonitoring } from '../constructs/vault-server/vault-monitoring';
 import type { Environment } from '../environments/environment';
 import { charts } from '../environments/versions';
 import { awsProvider } from './aws-provider';
+import type { Operator } from './deliveries';
 import { EnvironmentStack } from './environment-stack';
 import { chartFor, kubernetesProviders } from './kubernetes-providers';
 import { autoscaledGroups, platform } from './names';
@@ -33,10 +48,19 @@ export interface MonitoringStackProps {
   readonly memoryMiB: number;
   /** Whether Grafana shows the dashboards. */
   readonly grafana: boolean;
+  readonly operators: readonly Operator[];
   readonly routes: AlertRoutes;
   /** URL of docs/alerts.md. */
   readonly alertsPage: string;
 }
+
+const ofOperators: Readonly<Record<Operator, readonly [port: string, readonly Alert[], Dashboard]>> = {
+  'vault-secrets-operator': ['metrics', vaultSecretsOperatorAlerts, vaultSecretsOperatorDashboard],
+  [externalSecrets]: ['metrics', externalSecretsAlerts, externalSecretsDashboard],
+  [csiDriver]: ['metrics', csiAlerts, csiDashboard],
+  'cert-manager': ['http-metrics', certManagerAlerts, certManagerDashboard],
+  [argoCd]: ['http-metrics', argoCdAlerts, argoCdDashboard],
+};
 
 /** Prometheus, Alertmanager and Grafana, with the alerts and dashboards that each component declares beside its own code. */
 export class MonitoringStack extends EnvironmentStack {
@@ -90,12 +114,7 @@ export class MonitoringStack extends EnvironmentStack {
         namespace: platform.monitoringNamespace,
         alerts,
         ...(dashboard && { dashboard }),
-        targets: [
-          serviceMonitor(name, {
-            selector: { matchLabels: { 'app.kubernetes.io/instance': name } },
-            endpoints: [{ port }],
-          }).in(namespace),
-        ],
+        targets: [targetOf(name, port).in(namespace)],
       });
     const { autoscalerNamespace, backupNamespace, falcoNamespace, monitoringNamespace, vaultNamespace } = platform;
     if (environment.compliance) {
@@ -116,12 +135,14 @@ export class MonitoringStack extends EnvironmentStack {
         program('falco', falcoNamespace, 'metrics', runtimeAlerts(...places), runtimeDashboard(...places)),
       );
     }
-    if (environment.gitops) {
-      components.push(
-        program(externalSecrets, externalSecrets, 'metrics', externalSecretsAlerts, externalSecretsDashboard),
-      );
-      components.push(program(argoCd, argoCd, 'http-metrics', argoCdAlerts));
-    }
+    for (const name of props.operators) components.push(program(name, name, ...ofOperators[name]));
     for (const component of components) component.node.addDependency(prometheus);
   }
+}
+
+function targetOf(release: string, port: string) {
+  const selector = { matchLabels: { 'app.kubernetes.io/instance': release } };
+  // Its chart has no Service.
+  if (release === csiDriver) return podMonitor(release, { selector, podMetricsEndpoints: [{ port }] });
+  return serviceMonitor(release, { selector, endpoints: [{ port }] });
 }

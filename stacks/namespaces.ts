@@ -1,5 +1,5 @@
+import { csiDriver } from '../constructs/delivery/csi';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
-import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
 import { subnetOf } from '../constructs/network/cidr';
 import { subnetPlan } from '../constructs/network/subnet-plan';
 import { requiresAdmission } from '../constructs/platform/admission';
@@ -12,6 +12,7 @@ import type { Connections, RestrictedNamespaceProps } from '../constructs/platfo
 import { clientLabel } from '../constructs/vault-server/network-policies';
 import type { Environment } from '../environments/environment';
 import { loadBalancer } from '../environments/schema/namespaces';
+import { type Operator, operatorPorts } from './deliveries';
 import { autoscaledGroups, platform } from './names';
 
 type Namespaces = Readonly<Record<string, Omit<RestrictedNamespaceProps, 'name' | 'podSecurityVersion'>>>;
@@ -32,13 +33,8 @@ export function apiServerCidr({ cluster }: Environment): string {
   return subnetOf(cluster.serviceCidr, 32 - Number(cluster.serviceCidr.split('/')[1]), 1);
 }
 
-/**
- * Namespaces of the platform's own programs, by name.
- *
- * @param delivers Whether the Vault Secrets Operator is one of them.
- * @param copies Whether the External Secrets Operator is one of them.
- */
-export function platformNamespaces(environment: Environment, delivers: boolean, copies = false): Namespaces {
+/** Namespaces of the platform's own programs, by name. */
+export function platformNamespaces(environment: Environment, operators: readonly Operator[]): Namespaces {
   const { admission, backup, gitops, ingress, monitoring, namespaces, network, vault } = environment;
   const controlPlane = Object.values(subnetPlan(network.cidr, network.availabilityZones).intra);
   const toApiServer: Connections = { cidrs: [apiServerCidr(environment), ...controlPlane], ports: [443] };
@@ -56,30 +52,33 @@ export function platformNamespaces(environment: Environment, delivers: boolean, 
   const metricsPorts: readonly (readonly [namespace: string, port: number | undefined])[] = [
     ...operations,
     [admissionNamespace, admission.enforcement === 'off' ? undefined : admissionMetricsPort],
-    [externalSecrets, copies ? 8080 : undefined],
-    [argoCd, gitops ? 8082 : undefined],
+    ...operators.map((name) => [name, operatorPorts[name]] as const),
     ...Object.entries(namespaces).map(([name, { metricsPort }]) => [name, metricsPort] as const),
   ];
   const owner = 'platform';
   return {
     // The pods of Vault have policies of their own.
     [platform.vaultNamespace]: { owner, ...(vault.loadBalancer && { labels: readinessGates }) },
-    'cert-manager': { owner, labels: clientLabel, ingress: [fromApiServer(10250)], egress: [toApiServer, toVault] },
-    ...(delivers && {
-      [vaultSecretsOperator.namespace]: { owner, labels: clientLabel, egress: [toApiServer, toVault] },
-    }),
-    ...(copies && {
-      [externalSecrets]: {
-        owner,
-        labels: clientLabel,
-        ingress: [fromApiServer(10250), ...fromPrometheus(8080)],
-        egress: [toApiServer, toVault],
-      },
-    }),
+    ...Object.fromEntries(
+      // cert-manager also issues the certificate of Vault.
+      ['cert-manager' as const, ...operators.filter((name) => name !== argoCd)].map((name) => [
+        name,
+        {
+          owner,
+          labels: clientLabel,
+          ingress: [
+            ...(name === 'cert-manager' || name === externalSecrets ? [fromApiServer(10250)] : []),
+            ...(operators.includes(name) ? fromPrometheus(operatorPorts[name]) : []),
+          ],
+          egress: [toApiServer, toVault],
+          hostAccess: name === csiDriver,
+        },
+      ]),
+    ),
     ...(gitops && {
       [argoCd]: {
         owner,
-        ingress: [withinArgoCd, ...fromPrometheus(8082)],
+        ingress: [withinArgoCd, ...fromPrometheus(operatorPorts[argoCd])],
         // The Git server and the identity provider have changing addresses.
         egress: [withinArgoCd, toApiServer, { cidrs: ['0.0.0.0/0'], ports: [443] }],
       },

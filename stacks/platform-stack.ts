@@ -1,6 +1,7 @@
 import { PriorityClassV1 } from '@cdktf/provider-kubernetes/lib/priority-class-v1';
 import type { Construct } from 'constructs';
 import type { OidcProvider } from '../constructs/cluster/workload-identity';
+import { CsiDriver, csiDriver } from '../constructs/delivery/csi';
 import { VaultSecretsOperator, vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
 import { CertManager } from '../constructs/platform/cert-manager';
 import { ClosedNamespace } from '../constructs/platform/closed-namespace';
@@ -16,6 +17,7 @@ import type { Environment } from '../environments/environment';
 import { charts } from '../environments/versions';
 import { awsProvider } from './aws-provider';
 import { planGroup } from './ci';
+import type { Operator } from './deliveries';
 import { EnvironmentStack } from './environment-stack';
 import { chartFor, kubernetesProviders } from './kubernetes-providers';
 import { nameOf, platform } from './names';
@@ -28,23 +30,20 @@ export interface PlatformStackProps {
     readonly volumeKeyArn: string;
   };
   readonly vpcId: string;
-  /** Whether a tenant has secrets that the Vault Secrets Operator delivers. */
-  readonly delivers: boolean;
-  /** Whether a tenant has secrets that the External Secrets Operator delivers. */
-  readonly copies: boolean;
+  readonly operators: readonly Operator[];
 }
 
 /** What Vault needs in the cluster: namespaces, admission policies, a storage class, cert-manager, and the load balancer controller. */
 export class PlatformStack extends EnvironmentStack {
   constructor(scope: Construct, environment: Environment, props: PlatformStackProps) {
     super(scope, environment, 'platform');
-    const { cluster, vpcId, delivers, copies } = props;
+    const { cluster, vpcId, operators } = props;
     const { account, region, tags } = environment;
     awsProvider(this, environment);
     kubernetesProviders(this, environment);
 
     const planAccess = new PlanAccess(this, 'plan-access', { group: planGroup });
-    const ownNamespaces = platformNamespaces(environment, delivers, copies);
+    const ownNamespaces = platformNamespaces(environment, operators);
     const namespaces = new Map<string, RestrictedNamespace>();
     for (const [name, props] of [
       ...Object.entries(ownNamespaces),
@@ -85,12 +84,20 @@ export class PlatformStack extends EnvironmentStack {
     });
     certManager.node.addDependency(namespaces.get('cert-manager')!);
 
-    if (delivers) {
+    if (operators.includes(vaultSecretsOperator.namespace)) {
       const { name, namespace } = vaultSecretsOperator;
       const operator = new VaultSecretsOperator(this, name, {
         chart: chartFor(environment, charts.vaultSecretsOperator),
       });
       operator.node.addDependency(namespaces.get(namespace)!, namespaces.get(platform.vaultNamespace)!);
+    }
+
+    if (operators.includes(csiDriver)) {
+      const driver = new CsiDriver(this, csiDriver, {
+        chart: chartFor(environment, charts.csiDriver),
+        providerChart: chartFor(environment, charts.csiProvider),
+      });
+      driver.node.addDependency(namespaces.get(csiDriver)!, isolation);
     }
 
     const { ingress } = environment;

@@ -2,7 +2,10 @@ import { IamRole } from '@cdktf/provider-aws/lib/iam-role';
 import { Release } from '@cdktf/provider-helm/lib/release';
 import type { Construct } from 'constructs';
 import { ArgoApplication } from '../constructs/delivery/argo-application';
+import { receiverKeys } from '../constructs/monitoring/alert-routes';
+import { imageName, locateImage } from '../constructs/platform/image';
 import type { Environment } from '../environments/environment';
+import { images } from '../environments/versions';
 import type { Tenant } from '../tenants/tenant';
 import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
@@ -16,6 +19,7 @@ export class TenantStack extends EnvironmentStack {
     super(scope, environment, `tenant-${name}`);
     vaultProvider(this, environment);
     const { name: environmentName, production, stages, account, region, databases, issuers, gitops } = environment;
+    const { monitoring, namespaces } = environment;
     new Tenant(this, {
       environment: environmentName,
       production,
@@ -25,6 +29,11 @@ export class TenantStack extends EnvironmentStack {
       region,
       databases,
       issuers,
+      applications: {
+        namespaces: Object.keys(namespaces).filter((namespace) => namespaces[namespace]!.applications),
+        agentImage: imageName(locateImage(images.vault, environment.images)),
+      },
+      ...(monitoring && { alertReceivers: receiverKeys(monitoring.routes) }),
       ...(gitops && { repository: gitops.repository }),
     });
     // Without Argo CD, nothing would apply its applications.

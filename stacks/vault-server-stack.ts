@@ -1,5 +1,6 @@
 import type { Construct } from 'constructs';
 import type { OidcProvider } from '../constructs/cluster/workload-identity';
+import { csiDriver } from '../constructs/delivery/csi';
 import { subnetPlan } from '../constructs/network/subnet-plan';
 import { imageName, locateImage } from '../constructs/platform/image';
 import { SnapshotJob } from '../constructs/snapshots/snapshot-job';
@@ -13,6 +14,7 @@ import { VaultServer } from '../constructs/vault-server/vault-server';
 import type { Environment } from '../environments/environment';
 import { charts, images } from '../environments/versions';
 import { awsProvider } from './aws-provider';
+import type { Operator } from './deliveries';
 import { EnvironmentStack } from './environment-stack';
 import { chartFor, kubernetesProviders } from './kubernetes-providers';
 import { auditBucket, nameOf, platform, snapshotBucket } from './names';
@@ -21,13 +23,18 @@ import { hasInterfaceEndpoints } from './network-stack';
 
 export interface VaultServerStackProps {
   readonly cluster: { readonly oidcProvider: OidcProvider };
+  readonly operators: readonly Operator[];
   readonly sealKeyArn: string;
   readonly snapshots: { readonly bucketArn: string; readonly keyArn: string; readonly auditKeyArn: string };
 }
 
 /** The Vault servers, with their IAM role, certificate, network policies and snapshot job. */
 export class VaultServerStack extends EnvironmentStack {
-  constructor(scope: Construct, environment: Environment, { cluster, sealKeyArn, snapshots }: VaultServerStackProps) {
+  constructor(
+    scope: Construct,
+    environment: Environment,
+    { cluster, operators, sealKeyArn, snapshots }: VaultServerStackProps,
+  ) {
     super(scope, environment, 'vault-server');
     const { account, network, region, vault } = environment;
     const { loadBalancer } = vault;
@@ -65,10 +72,7 @@ export class VaultServerStack extends EnvironmentStack {
     new PublishedCa(this, 'published-ca', {
       namespace,
       kubectlImage: imageName(locateImage(images.kubectl, environment.images)),
-      // Stores of the External Secrets Operator have the CA from their own namespace.
-      clientNamespaces: Object.keys(environment.namespaces).filter(
-        (name) => environment.namespaces[name]!.vault || environment.gitops,
-      ),
+      clientNamespaces: [...Object.keys(environment.namespaces), ...operators.filter((name) => name === csiDriver)],
     });
     const server = new VaultServer(this, 'server', {
       chart: chartFor(environment, charts.vault),
@@ -109,6 +113,7 @@ export class VaultServerStack extends EnvironmentStack {
       vaultImage: imageName(vaultImage),
       awsImage,
       memoryMiB: vault.memoryMiB,
+      gitops: environment.gitops !== false,
     });
 
     if (!loadBalancer) return;

@@ -3,11 +3,12 @@ import type { KubernetesObject } from '../constructs/platform/custom-resources';
 import type { SynthesizedStack } from './synthesized-stack';
 import { type Block, blocks, texts } from './terraform-json';
 
-/** Custom resources that stacks install with Helm. */
-export function customResources(stacks: readonly SynthesizedStack[]): readonly Block[] {
+/** Custom resources that stacks install with Helm. @param only Leaves out releases whose text does not match, which saves time. */
+export function customResources(stacks: readonly SynthesizedStack[], only = /./): readonly Block[] {
   return stacks
     .flatMap((stack) => stack.resources('helm_release'))
     .flatMap(({ config }) => texts(config['values']))
+    .filter((values) => only.test(values))
     .flatMap((values) => blocks(parse(unescaped(values))?.resources))
     .filter(({ kind }) => kind);
 }

@@ -1,12 +1,13 @@
 import { Construct } from 'constructs';
 import { WorkloadIdentity } from '../constructs/cluster/workload-identity';
+import { Deployment } from '../constructs/delivery/deployment';
+import { SecretStore } from '../constructs/delivery/external-secrets';
 import { AwsAuth } from '../constructs/vault/auth/aws-auth';
 import { AwsLogin } from '../constructs/vault/auth/aws-login';
-import { KubernetesLogin } from '../constructs/vault/auth/kubernetes-login';
 import type { TokenLifetime } from '../constructs/vault/auth/token-lifetime';
 import { Duration } from '../constructs/vault/duration';
 import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked, type KvField, random, text } from '../constructs/vault/engines/kv-field';
+import { asked, type KvFields, random, text } from '../constructs/vault/engines/kv-field';
 import type { KvSecret } from '../constructs/vault/engines/kv-secret';
 import { TransitEngine } from '../constructs/vault/engines/transit-engine';
 import type { TransitKeyProps } from '../constructs/vault/engines/transit-key';
@@ -15,9 +16,12 @@ import { Principal } from '../constructs/vault/principal';
 import { Workload } from '../constructs/vault/workload';
 import { EcommerceDatabases } from './ecommerce/databases';
 import type { DatabaseAddress, TenantProps } from './tenant';
+import { application, runsIn } from './tenant';
 
 const NAMESPACE = 'ecommerce';
 const TOKEN: TokenLifetime = { ttl: Duration.hours(1), maxTtl: Duration.hours(24) };
+/** For deliveries of database users, which end with the token that created them. */
+const RENEWED: TokenLifetime = { period: Duration.hours(1) };
 const HOURS_720 = Duration.hours(720);
 const ENCRYPTS: TransitKeyProps = { type: 'aes256-gcm96', rotation: HOURS_720 };
 const SIGNS: TransitKeyProps = { type: 'ecdsa-p256', rotation: HOURS_720 };
@@ -45,21 +49,23 @@ export class Ecommerce extends Construct {
     const databases = new EcommerceDatabases(this, props.databases['ecommerce-db']);
     const transit = new TransitEngine(this, 'transit', { path: 'ecommerce-transit' });
 
-    const user = this.service('user-service');
-    this.credentials('user-service/config', { jwt_secret: random(64), encryption_key: random(32) }).grantRead(user);
+    const user = this.service('user-service', RENEWED);
+    const userConfig = this.credentials('user-service/config', { jwt_secret: random(64), encryption_key: random(32) });
+    userConfig.grantRead(user);
     databases.readonly.grantCredentials(user);
     const userData = transit.key('user-data', ENCRYPTS);
     userData.grantEncrypt(user);
     userData.grantDecrypt(user);
 
-    const payment = this.service('payment-service');
-    this.credentials('payment-service/api-keys', {
+    const payment = this.service('payment-service', RENEWED);
+    const apiKeys = this.credentials('payment-service/api-keys', {
       stripe_api_key: asked,
       paypal_client_id: asked,
       paypal_client_secret: asked,
       encryption_key: random(32),
       signing_key: random(64),
-    }).grantRead(payment);
+    });
+    apiKeys.grantRead(payment);
     databases.readwrite.grantCredentials(payment);
     const paymentData = transit.key('payment-data', ENCRYPTS);
     paymentData.grantEncrypt(payment);
@@ -76,9 +82,8 @@ export class Ecommerce extends Construct {
     }
 
     const notification = this.service('notification-service');
-    this.credentials('notification-service/config', { smtp_username: asked, smtp_password: asked }).grantRead(
-      notification,
-    );
+    const smtp = this.credentials('notification-service/config', { smtp_username: asked, smtp_password: asked });
+    smtp.grantRead(notification);
 
     const warehouse = props.databases['ecommerce-warehouse'];
     if (warehouse) {
@@ -92,17 +97,20 @@ export class Ecommerce extends Construct {
     databases.admin.grantCredentials(admin);
 
     // The legacy app and the sample keep the role that all services used to share, with access to their own secrets only.
-    const legacy = this.service('legacy-app', 'ecommerce-app');
-    this.credentials('legacy-app/config', { external_api_key: asked, webhook_secret: random(32) }).grantRead(legacy);
+    const legacy = this.service('legacy-app', RENEWED, 'ecommerce-app');
+    const legacyConfig = this.credentials('legacy-app/config', { external_api_key: asked, webhook_secret: random(32) });
+    legacyConfig.grantRead(legacy);
     databases.readonly.grantCredentials(legacy);
 
     const sample = new Workload(this, 'ecommerce-sample', {
       role: 'ecommerce-app',
       namespace: NAMESPACE,
       serviceAccount: 'ecommerce-service-account',
-      token: TOKEN,
+      deployment: 'sample-app',
+      token: RENEWED,
     });
-    this.credentials('shared/config', { api_key: asked }).grantRead(sample);
+    const shared = this.credentials('shared/config', { api_key: asked });
+    shared.grantRead(sample);
     databases.readonly.grantCredentials(sample);
 
     if (props.stages.includes('dev')) {
@@ -116,12 +124,31 @@ export class Ecommerce extends Construct {
     const seed = new Principal(this, 'ecommerce-seed');
     this.kv.grantSeed(seed);
     new GroupPolicy(seed, { group: 'operator' });
+
+    if (!runsIn(props, NAMESPACE)) return;
+    for (const app of [user, payment, notification, admin, legacy, sample]) {
+      new Deployment(app, {
+        ...application(props, `ecommerce/${app.deployment}:v1.2.0`),
+        env: { DB_HOST: databases.address.host, DB_NAME: 'ecommerce' },
+        callsVault: app === admin,
+      });
+    }
+    const env = { DB_USERNAME: 'username', DB_PASSWORD: 'password' } as const;
+    databases.readonly.deliver(user, { as: 'user-service-db-secret', env, onChange: 'restart' });
+    userConfig.deliver(user, { as: 'user-service-config-secret', onChange: 'restart' });
+    databases.readwrite.deliver(payment, { as: 'payment-service-db-secret', env, onChange: 'restart' });
+    apiKeys.deliver(payment, { as: 'payment-service-secrets', onChange: 'restart' });
+    smtp.deliver(notification, { as: 'smtp', by: new SecretStore(notification), onChange: 'reloads-itself' });
+    databases.readonly.deliver(legacy, { as: 'legacy-db', by: 'agent', onChange: 'reloads-itself' });
+    legacyConfig.deliver(legacy, { as: 'legacy-config', by: 'agent', onChange: 'reloads-itself' });
+    databases.readonly.deliver(sample, { as: 'sample-db', by: 'csi', onChange: 'reloads-itself' });
+    shared.deliver(sample, { as: 'sample-config', by: 'csi', onChange: 'reloads-itself' });
   }
 
-  /** A service that logs in with its IAM role. Outside production, it can also use its service account (EC-AUTH-4). */
-  private service(name: string, role = `ecommerce-${name}`): Principal {
-    const { account, cluster, production } = this.props;
-    const principal = new Principal(this, `ecommerce-${name}`);
+  /** A service that logs in with its IAM role. Deliveries log in with its service account. */
+  private service(name: string, token = TOKEN, role = `ecommerce-${name}`): Workload {
+    const { account, cluster } = this.props;
+    const principal = new Workload(this, `ecommerce-${name}`, { namespace: NAMESPACE, serviceAccount: name, token });
     const iamRole = `${cluster}-ecommerce-${name}`;
     const identity = new WorkloadIdentity(principal, 'Identity', {
       name: iamRole,
@@ -136,13 +163,10 @@ export class Ecommerce extends Construct {
       token: TOKEN,
     });
     login.node.addDependency(identity);
-    if (!production) {
-      new KubernetesLogin(principal, { namespaces: [NAMESPACE], serviceAccounts: [name], token: TOKEN });
-    }
     return principal;
   }
 
-  private credentials(path: string, fields: Readonly<Record<string, KvField>>): KvSecret {
+  private credentials<Fields extends KvFields>(path: string, fields: Fields): KvSecret<Fields> {
     return this.kv.secret(path, { fields, class: 'critical' });
   }
 

@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import { addResources } from '../constructs/delivery/delivery';
 import { Deployment } from '../constructs/delivery/deployment';
-import { repositoryFor, SecretStore } from '../constructs/delivery/external-secrets';
+import { platformSecret, SecretStore } from '../constructs/delivery/external-secrets';
 import { Duration } from '../constructs/vault/duration';
 import { KvEngine } from '../constructs/vault/engines/kv-engine';
 import { asked, random } from '../constructs/vault/engines/kv-field';
@@ -9,7 +9,7 @@ import { GroupPolicy } from '../constructs/vault/identity/group-policy';
 import { Principal } from '../constructs/vault/principal';
 import type { Stage } from '../constructs/vault/stage';
 import { Workload, type WorkloadProps } from '../constructs/vault/workload';
-import type { TenantProps } from './tenant';
+import { application, type TenantProps } from './tenant';
 
 /** Namespace of each stage's applications, their name in Argo CD, and the persona that writes their secrets. */
 const STAGES = {
@@ -29,29 +29,58 @@ export class Gitops extends Construct {
   constructor(scope: Construct, props: TenantProps) {
     super(scope, 'gitops');
     this.kv = new KvEngine(this, 'kv', { path: 'secret', maxVersions: 10 });
-    const argocd = this.kv.secret('platform/argocd', {
-      fields: { repository_username: asked, repository_password: asked, webhook_secret: random(32) },
-      class: 'high',
-    });
-    this.kv.secret('platform/alertmanager', { fields: { receiver_url: asked }, class: 'high' });
-    const platform = this.externalSecrets('external-secrets', 'external-secrets', {
-      role: 'external-secrets-operator',
-    });
-    this.kv.grantReadBelow(platform, 'platform');
-    if (props.repository) {
-      const store = new SecretStore(platform, 'vault-backend-cluster', ['argocd', 'monitoring']);
-      addResources(platform, ...repositoryFor(store, argocd.source, props.repository));
-    }
-
-    const image = `${props.account}.dkr.ecr.${props.region}.amazonaws.com/myapp:1.0.0`;
-    for (const stage of props.stages) this.addStage(stage, image);
+    this.addPlatform(props);
+    for (const stage of props.stages) this.addStage(stage, props);
 
     const seed = new Principal(this, 'gitops-seed');
     this.kv.grantSeed(seed);
     new GroupPolicy(seed, { group: 'operator' });
   }
 
-  private addStage(stage: Stage, image: string): void {
+  /** Secrets of Argo CD and Alertmanager. */
+  private addPlatform({ repository: url, alertReceivers = [] }: TenantProps): void {
+    const argocd = this.kv.secret('platform/argocd', {
+      fields: { repository_username: asked, repository_password: asked, webhook_secret: random(32) },
+      class: 'high',
+    });
+    const platform = this.externalSecrets('external-secrets', 'external-secrets', {
+      role: 'external-secrets-operator',
+    });
+    this.kv.grantReadBelow(platform, 'platform');
+    if (!url) return;
+    const store = new SecretStore(platform, 'vault-backend-cluster', ['argocd', 'monitoring']);
+    addResources(
+      platform,
+      ...platformSecret(store, argocd.source, {
+        namespace: 'argocd',
+        name: 'repository',
+        labels: { 'argocd.argoproj.io/secret-type': 'repository' },
+        fields: { username: 'repository_username', password: 'repository_password' },
+        data: { type: 'git', url },
+      }),
+    );
+    addResources(
+      platform,
+      ...platformSecret(store, argocd.source, {
+        namespace: 'argocd',
+        name: 'webhook',
+        labels: { 'app.kubernetes.io/part-of': 'argocd' },
+        fields: { secret: 'webhook_secret' },
+      }),
+    );
+    if (alertReceivers.length === 0) return;
+    const { source } = this.kv.secret('platform/alertmanager', {
+      fields: Object.fromEntries(alertReceivers.map((key) => [key, asked])),
+      class: 'high',
+    });
+    const fields = Object.fromEntries(alertReceivers.map((key) => [key, key]));
+    addResources(
+      platform,
+      ...platformSecret(store, source, { namespace: 'monitoring', name: 'alert-receivers', fields }),
+    );
+  }
+
+  private addStage(stage: Stage, props: TenantProps): void {
     const { namespace, argoApplication, writers } = STAGES[stage];
     const [applications, databases] = [`applications/${stage}`, `databases/postgres/${stage}`];
     const credentials = this.kv.secret(`${applications}/myapp`, {
@@ -72,7 +101,7 @@ export class Gitops extends Construct {
     });
     const by = new SecretStore(store, 'vault-backend');
     credentials.deliver(app, { as: 'app-secrets', by, onChange: 'reloads-itself' });
-    new Deployment(app, { image, port: 8080 });
+    new Deployment(app, application(props, 'myapp:1.0.0'));
 
     const writer = new Principal(this, `application-writer-${stage}`);
     this.kv.grantEditBelow(writer, applications);

@@ -1,4 +1,5 @@
 import { Construct } from 'constructs';
+import { Deployment } from '../constructs/delivery/deployment';
 import type { TokenLifetime } from '../constructs/vault/auth/token-lifetime';
 import { Duration } from '../constructs/vault/duration';
 import { DatabaseEngine } from '../constructs/vault/engines/database-engine';
@@ -11,6 +12,7 @@ import { Principal } from '../constructs/vault/principal';
 import { SecretSource } from '../constructs/vault/secret-source';
 import { Workload } from '../constructs/vault/workload';
 import type { DatabaseAddress, TenantProps } from './tenant';
+import { application, runsIn } from './tenant';
 
 const MONTH = Duration.days(30);
 const DATABASE = 'kgc';
@@ -80,6 +82,12 @@ export class Kgc extends Construct {
 
     const app = database && this.application(database);
     for (const principal of [sidecar, rotator]) app?.grantCredentials(principal);
+
+    if (runsIn(props, sidecar.namespace)) {
+      new Deployment(sidecar, { ...application(props, 'kgc/sidecar:v1.0.0'), callsVault: true });
+      // It starts with these copies if Vault does not answer.
+      for (const secret of secrets) secret.deliver(sidecar, { as: secret.source.path, onChange: 'reloads-itself' });
+    }
 
     const seed = new Principal(this, 'kgc-seed');
     kv.grantSeed(seed);

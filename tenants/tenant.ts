@@ -1,4 +1,5 @@
 import type { Construct } from 'constructs';
+import type { DeploymentProps } from '../constructs/delivery/deployment';
 import type { Stage } from '../constructs/vault/stage';
 
 /** Address of a database server, as its certificate names it. */
@@ -28,7 +29,25 @@ export interface TenantProps {
   readonly issuers: { readonly github: string; readonly gitlab: string };
   /** URL of the Git repository that Argo CD reads. @default - there is no Argo CD */
   readonly repository?: string;
+  /** Namespaces with `applications: true`, and the image of the Vault Agent. @default - none */
+  readonly applications?: { readonly namespaces: readonly string[]; readonly agentImage: string };
+  /** Keys of the Secret `alert-receivers`. @default - none */
+  readonly alertReceivers?: readonly string[];
 }
 
 /** Class of a tenant. Its stack has the Vault provider and the Terraform state. */
 export type Tenant = new (scope: Construct, props: TenantProps) => Construct;
+
+/** Whether the environment wants applications in a namespace. */
+export const runsIn = ({ applications }: TenantProps, namespace: string) =>
+  applications?.namespaces.includes(namespace);
+
+/** Props of a small Deployment. @param image Name and tag in the account's registry. */
+export function application({ account, region, applications }: TenantProps, image: string): DeploymentProps {
+  return {
+    image: `${account}.dkr.ecr.${region}.amazonaws.com/${image}`,
+    port: 8080,
+    cpuMillis: 25,
+    ...(applications && { agentImage: applications.agentImage }),
+  };
+}

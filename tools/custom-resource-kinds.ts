@@ -44,6 +44,7 @@ const kinds: Readonly<Record<string, readonly (readonly string[])[]>> = {
   'monitoring.coreos.com/Probe': [['staticConfig']],
   'monitoring.coreos.com/PrometheusRule': [],
   'monitoring.coreos.com/ServiceMonitor': [],
+  'secrets-store.csi.x-k8s.io/SecretProviderClass': [['parameters', 'provider']],
   'secrets.hashicorp.com/VaultAuth': [],
   'secrets.hashicorp.com/VaultConnection': [],
   'secrets.hashicorp.com/VaultDynamicSecret': [],

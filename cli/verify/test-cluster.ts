@@ -3,6 +3,7 @@ import { imageName, locateImage } from '../../constructs/platform/image';
 import { jobContainerSecurity } from '../../constructs/vault-server/job-pod';
 import type { Environment } from '../../environments/environment';
 import { images } from '../../environments/versions';
+import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Kubectl } from '../clients/kubectl';
 import type { Check } from '../doctor/check';
 
@@ -32,6 +33,7 @@ export class TestCluster {
   constructor(
     readonly kubectl: Kubectl,
     readonly environment: Environment,
+    readonly stacks: readonly SynthesizedStack[],
   ) {
     this.image = imageName(locateImage(images.vault, environment.images));
   }

@@ -19,7 +19,7 @@ export async function verify(name: string, options: CheckOptions): Promise<void>
     ...(environment.backup ? [restore] : []),
     ...(environment.runtimeSecurity ? [shell] : []),
   ];
-  const cluster = new TestCluster(await logInToCluster(environment), environment);
+  const cluster = new TestCluster(await logInToCluster(environment), environment, stacks);
   // An interrupted run leaves objects behind.
   await cluster.cleanUp();
   const results: Result[] = [];

@@ -24,9 +24,10 @@ const roleBinding = defineKind(
 /** Logs in with the service account of a workload, but can only have certificates signed. */
 export class CertificateSigner extends Principal {
   constructor(delivery: Delivery) {
-    const { namespace, serviceAccount } = delivery.workload;
+    const { auth, namespace, serviceAccount } = delivery.workload;
     super(delivery, signerOf(delivery));
     new KubernetesLogin(this, {
+      ...(auth && { auth }),
       namespaces: [namespace],
       serviceAccounts: [serviceAccount],
       // Only cert-manager asks for tokens with this audience.
@@ -77,7 +78,8 @@ export function certificateOf(delivery: Delivery): readonly CustomResource[] {
       commonName: names[0]!,
       dnsNames: [...names],
       duration: `${seconds}s`,
-      renewBefore: `${Math.floor(seconds / 3)}s`,
+      // A day for each week.
+      renewBefore: `${Math.floor(seconds / 7)}s`,
       privateKey: { algorithm: algorithm === 'rsa' ? 'RSA' : 'ECDSA', size: Number(size), rotationPolicy: 'Always' },
     }),
   ].map((resource) => resource.in(namespace));

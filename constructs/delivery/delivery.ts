@@ -2,7 +2,7 @@ import { TerraformStack } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { shown } from '../explain';
-import { kubernetesName } from '../formats';
+import { kubernetesName, text } from '../formats';
 import { type CustomResource, CustomResources } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 import { checkArgument } from '../vault/arguments';
@@ -12,18 +12,21 @@ import { listOf } from '../vault/formats';
 import { Workload } from '../vault/workload';
 import { ArgoApplication } from './argo-application';
 import { certificateOf } from './cert-manager';
+import { providerClassOf } from './csi';
 import { externalSecretOf, SecretStore } from './external-secrets';
 import { resourcesOf, vaultNamespace } from './vault-secrets-operator';
 
-export interface DeliveryProps<Field extends string = string, By extends Deliverer = 'operator' | 'agent'> {
+export interface DeliveryProps<Field extends string = string, By extends Deliverer = 'operator' | 'agent' | 'csi'> {
   /** Name of the Kubernetes Secret in the namespace of the workload, and of the folder in the pods of a {@link Deployment}. */
   readonly as: string;
   /** Fields to deliver. @default - all */
   readonly fields?: readonly Field[];
+  /** Environment variables of the {@link Deployment}, with their fields: `{ API_KEY: 'api_key' }`. @default - none */
+  readonly env?: Readonly<Record<string, Field>>;
   /**
    * Who reads Vault: the Vault Secrets `operator`, which copies the values into a Kubernetes Secret, or a Vault `agent` in each pod of a
-   * {@link Deployment}, which keeps them in memory. A {@link SecretStore} copies secrets with the External Secrets Operator. `cert-manager`
-   * creates the key of a certificate itself.
+   * {@link Deployment}, which keeps them in memory. So does the `csi` driver, without a sidecar. A {@link SecretStore} copies secrets with
+   * the External Secrets Operator. `cert-manager` creates the key of a certificate itself.
    *
    * @default 'operator'
    */
@@ -36,7 +39,7 @@ export interface DeliveryProps<Field extends string = string, By extends Deliver
 }
 
 /** Who reads Vault for an application. */
-export type Deliverer = 'operator' | 'agent' | 'cert-manager' | SecretStore;
+export type Deliverer = 'operator' | 'agent' | 'csi' | 'cert-manager' | SecretStore;
 
 /** What a secrets engine has to deliver. */
 export interface Source {
@@ -55,6 +58,7 @@ export class Delivery extends Construct {
   /** Name of the Kubernetes Secret, or of the volume in memory. */
   readonly secret: string;
   readonly fields: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
   readonly by: Deliverer;
   readonly onChange: DeliveryProps['onChange'];
 
@@ -65,7 +69,7 @@ export class Delivery extends Construct {
   ) {
     checkArgument('Delivery', 'workload', instanceOf(Workload, 'a Workload'), workload);
     super(workload, newId(workload, props?.as, kubernetesName, 'as'));
-    checkProps(this, schemaFor(source), props);
+    checkProps(this, schemaFor(source, workload), props);
     if (source.kind === 'creds' && !('period' in workload.token)) {
       throw new Error(
         `${workload.node.path}: token: Vault deletes database users with the token that created them, here after some hours. ` +
@@ -74,10 +78,13 @@ export class Delivery extends Construct {
     }
     this.secret = props.as;
     this.fields = props.fields ?? source.fields;
+    this.env = props.env ?? {};
     this.by = props.by ?? 'operator';
     this.onChange = props.onChange;
     const { by } = this;
-    if (by === 'agent') this.node.addValidation({ validate: () => this.withoutAgent() });
+    this.node.addValidation({ validate: () => this.withoutDeployment() });
+    if (by === 'agent') return;
+    if (by === 'csi') addResources(workload, providerClassOf(this));
     else if (by instanceof SecretStore) {
       // A store can serve several workloads. It belongs to the one that it logs in as.
       addResources(by.login, ...by.resourcesFor(source));
@@ -86,9 +93,11 @@ export class Delivery extends Construct {
     } else addResources(workload, ...(by === 'operator' ? resourcesOf(this) : certificateOf(this)));
   }
 
-  private withoutAgent(): string[] {
+  private withoutDeployment(): string[] {
     if (this.workload.node.tryFindChild('Deployment')) return [];
-    return [`by: the agent runs in pods of a Deployment of this program. Create one for '${this.workload.node.id}'.`];
+    const fix = `in pods of a Deployment of this program. Create one for '${this.workload.node.id}'.`;
+    if (this.by === 'agent') return [`by: the agent runs ${fix}`];
+    return Object.keys(this.env).length > 0 ? [`env: variables are set ${fix}`] : [];
   }
 }
 
@@ -110,16 +119,20 @@ export function addResources(workload: Workload, ...resources: readonly CustomRe
   release.node.addDependency(workload);
 }
 
-function schemaFor({ fields, kind, certificate }: Source) {
-  const deliverers = z.enum(['operator', 'agent', ...(certificate ? (['cert-manager'] as const) : [])]);
+const variableName = text(/^[A-Za-z_]\w*$/, 'the name of an environment variable. Write it as API_KEY.');
+
+function schemaFor({ fields, kind, certificate }: Source, { argoApplication }: Workload) {
+  // The CSI driver would ask for a new certificate at every poll.
+  const deliverers = z.enum(['operator', 'agent', certificate ? 'cert-manager' : 'csi']);
   const store = z.union([deliverers, z.instanceof(SecretStore)], {
-    error: ({ input }) => `${shown(input)} is not possible here. Use 'operator', 'agent' or a SecretStore.`,
+    error: ({ input }) => `${shown(input)} is not possible here. Use 'operator', 'agent', 'csi' or a SecretStore.`,
   });
   const by = kind === 'kv' ? store : deliverers;
   return z
     .strictObject({
       as: kubernetesName,
       fields: listOf(z.enum(fields)).exactOptional(),
+      env: z.record(variableName, z.enum(fields)).exactOptional(),
       by: by.exactOptional(),
       onChange: z.enum(['restart', 'reloads-itself']),
     } satisfies PropSchemas<DeliveryProps<string, Deliverer>>)
@@ -127,5 +140,18 @@ function schemaFor({ fields, kind, certificate }: Source) {
       path: ['onChange'],
       error:
         "'restart' needs the operator. Others change files, and restart nothing. Use 'reloads-itself', or remove by.",
+    })
+    .refine(({ env, onChange }) => !env || onChange === 'restart', {
+      path: ['env'],
+      error:
+        "Environment variables never change in a running pod. Set onChange to 'restart', or remove env and read the files.",
+    })
+    .refine(({ env = {}, fields }) => !fields || Object.values(env).every((field) => fields.includes(field)), {
+      path: ['env'],
+      error: 'has a field that is not delivered. Add it to fields.',
+    })
+    .refine(({ by }) => !argoApplication || by === 'agent' || by instanceof SecretStore, {
+      path: ['by'],
+      error: `Argo CD deploys '${argoApplication}', and cannot create the objects of this way. Use 'agent' or a SecretStore.`,
     });
 }

@@ -5,9 +5,18 @@ import { defineKind } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 import { checkArgument } from '../vault/arguments';
 import { Workload } from '../vault/workload';
+import { csiVolume } from './csi';
 import { addResources, Delivery } from './delivery';
 import { serviceAccount } from './external-secrets';
-import { agentAnnotations, agentContainer, agentVolumes, folderOf, loginSources } from './vault-agent';
+import {
+  agentAnnotations,
+  agentContainer,
+  agentVolumes,
+  folderOf,
+  jsonMount,
+  loginSources,
+  vaultAddress,
+} from './vault-agent';
 
 export interface DeploymentProps {
   /** Name of the image, with its registry and tag. */
@@ -20,7 +29,12 @@ export interface DeploymentProps {
   readonly env?: Readonly<Record<string, string>>;
   /** Image of Vault. Deliveries by its agent need it. @default - no such deliveries */
   readonly agentImage?: string;
-  /** Whether the application logs in to Vault itself, with `token` and `ca.crt` in the folder `/run/vault`. @default false */
+  /**
+   * Whether the application logs in to Vault itself. It gets `token` and `ca.crt` in the folder `/run/vault`, and the variables `VAULT_ADDR`,
+   * `VAULT_AUTH_MOUNT` and `VAULT_ROLE`.
+   *
+   * @default false
+   */
   readonly callsVault?: boolean;
   /** @default 2 */
   readonly replicas?: number;
@@ -56,10 +70,16 @@ const GROUP = 1000;
  * `/run/secrets/<name of the delivery>/<field>`.
  */
 export class Deployment extends Construct {
-  constructor(workload: Workload, props: DeploymentProps) {
+  readonly callsVault: boolean;
+
+  constructor(
+    readonly workload: Workload,
+    props: DeploymentProps,
+  ) {
     checkArgument('Deployment', 'workload', instanceOf(Workload, 'a Workload'), workload);
     super(workload, newId(workload, 'Deployment'));
     checkProps(this, schema, props);
+    this.callsVault = props.callsVault ?? false;
     const byAgent = () => deliveriesTo(workload).some(({ by }) => by === 'agent');
     this.node.addValidation({
       validate: () =>
@@ -97,7 +117,19 @@ function templateOf(workload: Workload, props: DeploymentProps, labels: Readonly
     name: 'app',
     image,
     ...(command && { command }),
-    env: Object.entries(env).map(([name, value]) => ({ name, value })),
+    get env() {
+      const login = {
+        VAULT_ADDR: vaultAddress,
+        VAULT_AUTH_MOUNT: workload.login.mount,
+        VAULT_ROLE: workload.login.role,
+      };
+      return [
+        ...Object.entries({ ...(callsVault && login), ...env }).map(([name, value]) => ({ name, value })),
+        ...deliveries().flatMap(({ env, secret }) =>
+          Object.entries(env).map(([name, key]) => ({ name, valueFrom: { secretKeyRef: { name: secret, key } } })),
+        ),
+      ];
+    },
     ports: [{ containerPort: port }],
     readinessProbe: { httpGet: { path: '/ready', port }, periodSeconds: 2 },
     // Requests arrive until all nodes know that the pod ends.
@@ -114,7 +146,8 @@ function templateOf(workload: Workload, props: DeploymentProps, labels: Readonly
         readOnly: true,
       }));
       const login = { name: 'vault', mountPath: '/run/vault', readOnly: true };
-      return [{ name: 'tmp', mountPath: '/tmp' }, ...(callsVault ? [login] : []), ...secrets];
+      const json = byAgent().length > 0 ? [{ ...jsonMount, readOnly: true }] : [];
+      return [{ name: 'tmp', mountPath: '/tmp' }, ...(callsVault ? [login] : []), ...json, ...secrets];
     },
   };
   return {
@@ -134,11 +167,14 @@ function templateOf(workload: Workload, props: DeploymentProps, labels: Readonly
       },
       containers: [container],
       get volumes() {
-        const copies = deliveries().filter(({ by }) => by !== 'agent');
+        const copies = deliveries().filter(({ by }) => by !== 'agent' && by !== 'csi');
         return [
           { name: 'tmp', emptyDir: {} },
           ...(callsVault ? [{ name: 'vault', projected: { sources: loginSources(workload) } }] : []),
           ...copies.map(({ secret }) => ({ name: secret, secret: { secretName: secret, defaultMode: 0o440 } })),
+          ...deliveries()
+            .filter(({ by }) => by === 'csi')
+            .map(csiVolume),
           ...agentVolumes(workload, byAgent()),
         ];
       },

@@ -1,7 +1,6 @@
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { kubernetesName } from '../formats';
-import { argoCd } from '../platform/argo-cd';
 import { type CustomResource, defineKind } from '../platform/custom-resources';
 import { clusterSecretStore } from '../platform/kinds/cluster-secret-store';
 import { externalSecret } from '../platform/kinds/external-secret';
@@ -104,32 +103,34 @@ export function externalSecretOf({ workload, secret, fields, source }: Delivery,
   }).in(workload.namespace);
 }
 
-/**
- * Gives Argo CD the credentials for its Git repository.
- *
- * @param store It must be open to the namespace of Argo CD.
- * @param source A secret with the fields `repository_username` and `repository_password`.
- * @see https://argo-cd.readthedocs.io/en/stable/operator-manual/declarative-setup/#repositories
- */
-export function repositoryFor(store: SecretStore, source: Source, url: string): readonly CustomResource[] {
-  const fields = { username: 'repository_username', password: 'repository_password' };
+/** A Kubernetes Secret that a program of the platform expects. */
+interface PlatformSecret {
+  readonly namespace: string;
+  readonly name: string;
+  /** Fields in Vault, by key of the Secret. */
+  readonly fields: Readonly<Record<string, string>>;
+  /** Keys that are not secret. @default - none */
+  readonly data?: Readonly<Record<string, string>>;
+  /** @default - none */
+  readonly labels?: Readonly<Record<string, string>>;
+}
+
+/** Copies a secret for a program that has no login of its own. @param store It must be open to the namespace. */
+export function platformSecret(
+  store: SecretStore,
+  source: Source,
+  { namespace, name, fields, data = {}, labels = {} }: PlatformSecret,
+): readonly CustomResource[] {
   return [
     ...store.resourcesFor(source),
-    externalSecret('repository', {
+    externalSecret(name, {
       refreshInterval: '1m',
       secretStoreRef: store.reference,
-      target: {
-        name: 'repository',
-        template: {
-          mergePolicy: 'Merge',
-          metadata: { labels: { 'argocd.argoproj.io/secret-type': 'repository' } },
-          data: { type: 'git', url },
-        },
-      },
+      target: { name, template: { mergePolicy: 'Merge', metadata: { labels }, data } },
       data: Object.entries(fields).map(([secretKey, property]) => ({
         secretKey,
         remoteRef: { key: source.path, property },
       })),
-    }).in(argoCd),
+    }).in(namespace),
   ];
 }

@@ -5,6 +5,13 @@ import type { Delivery, Source } from './delivery';
 /** Address of the active node of Vault, inside the cluster. */
 export const vaultAddress = 'https://vault-active.vault.svc:8200';
 
+/** Path in Vault's API that has the values. */
+export const apiPath = ({ kind, mount, path }: Source) =>
+  `${mount}/${{ kv: 'data/', certificate: 'issue/', creds: '', 'static-creds': '' }[kind]}${path}`;
+
+/** The agent also writes all values except certificates into one file, which changes in one step: `secrets.json` in this folder. */
+export const jsonMount = { name: 'vault-agent-json', mountPath: '/run/agent' } as const;
+
 const NAME = 'vault-agent';
 const CONFIG = 'agent.json';
 
@@ -20,9 +27,7 @@ export const folderOf = ({ secret }: Delivery) => `/run/secrets/${secret}`;
  */
 export function agentContainer(deliveries: readonly Delivery[], image: string | undefined, securityContext: object) {
   if (deliveries.length === 0) return [];
-  const files = deliveries.flatMap((delivery) =>
-    Object.keys(templatesOf(delivery.source, delivery.fields)).map((file) => `${folderOf(delivery)}/${file}`),
-  );
+  const files = Object.keys(filesOf(deliveries));
   return [
     {
       name: NAME,
@@ -30,7 +35,7 @@ export function agentContainer(deliveries: readonly Delivery[], image: string | 
       command: ['vault', 'agent', `-config=/run/vault/${CONFIG}`],
       restartPolicy: 'Always',
       startupProbe: {
-        exec: { command: ['sh', '-c', files.map((file) => `test -s ${file}`).join(' && ')] },
+        exec: { command: ['sh', '-c', files.map((file) => `test -e ${file}`).join(' && ')] },
         periodSeconds: 1,
         failureThreshold: 600,
       },
@@ -38,6 +43,7 @@ export function agentContainer(deliveries: readonly Delivery[], image: string | 
       securityContext,
       volumeMounts: [
         { name: NAME, mountPath: '/run/vault', readOnly: true },
+        jsonMount,
         ...deliveries.map((delivery) => ({ name: delivery.secret, mountPath: folderOf(delivery) })),
       ],
     },
@@ -59,6 +65,7 @@ export function agentVolumes(workload: Workload, deliveries: readonly Delivery[]
   const memory = { medium: 'Memory', sizeLimit: '1Mi' };
   return [
     { name: NAME, projected: { sources } },
+    { name: jsonMount.name, emptyDir: memory },
     ...deliveries.map(({ secret }) => ({ name: secret, emptyDir: memory })),
   ];
 }
@@ -78,33 +85,37 @@ export function agentAnnotations({ login }: Workload, deliveries: readonly Deliv
       ],
     },
     template_config: { exit_on_retry_failure: true, static_secret_render_interval: '1m' },
-    template: deliveries.flatMap((delivery) =>
-      Object.entries(templatesOf(delivery.source, delivery.fields)).map(([file, contents]) => ({
-        contents,
-        destination: `${folderOf(delivery)}/${file}`,
-        perms: '0440',
-        error_on_missing_key: true,
-      })),
-    ),
+    template: Object.entries(filesOf(deliveries)).map(([destination, contents]) => ({
+      contents,
+      destination,
+      perms: '0440',
+      error_on_missing_key: true,
+    })),
   };
   return { [NAME]: JSON.stringify(config) };
 }
 
-/** Templates by file name. All templates with the same request get the same answer, such as one database user. */
-function templatesOf(
-  { kind, mount, path, certificate }: Source,
-  fields: readonly string[],
-): Readonly<Record<string, string>> {
-  const request = certificate
-    ? `"${mount}/issue/${path}" "common_name=${certificate.names[0]}" "alt_names=${certificate.names.join()}"`
-    : `"${mount}/${kind === 'kv' ? 'data/' : ''}${path}"`;
-  const written = (value: string) => `{{ with secret ${request} }}${value}{{ end }}`;
-  if (certificate) {
-    return {
-      'tls.crt': written('{{ .Data.certificate }}\n{{ range .Data.ca_chain }}{{ . }}\n{{ end }}'),
-      'tls.key': written('{{ .Data.private_key }}'),
-    };
+/** Templates by path. All templates with the same request get the same answer, such as one database user. */
+function filesOf(deliveries: readonly Delivery[]): Readonly<Record<string, string>> {
+  const files: Record<string, string> = {};
+  const objects: string[] = [];
+  for (const delivery of deliveries) {
+    const { source, fields, secret } = delivery;
+    const names = source.certificate?.names;
+    const request = [apiPath(source), ...(names ? [`common_name=${names[0]}`, `alt_names=${names.join()}`] : [])];
+    const written = (value: string) => `{{ with secret "${request.join('" "')}" }}${value}{{ end }}`;
+    const folder = folderOf(delivery);
+    if (names) {
+      files[`${folder}/tls.crt`] = written('{{ .Data.certificate }}\n{{ range .Data.ca_chain }}{{ . }}\n{{ end }}');
+      files[`${folder}/tls.key`] = written('{{ .Data.private_key }}');
+      continue;
+    }
+    const data = source.kind === 'kv' ? '.Data.data' : '.Data';
+    // `index` does not fail for a missing key. With `len`, it does: the file would contain "<no value>".
+    const read = (field: string) => `{{ $value := index ${data} "${field}" }}{{ $_ := len $value }}`;
+    for (const field of fields) files[`${folder}/${field}`] = written(`${read(field)}{{ $value }}`);
+    const pairs = fields.map((field) => `"${field}": ${read(field)}{{ toJSON $value }}`);
+    objects.push(`"${secret}": { ${written(pairs.join(', '))} }`);
   }
-  const data = kind === 'kv' ? '.Data.data' : '.Data';
-  return Object.fromEntries(fields.map((field) => [field, written(`{{ index ${data} "${field}" }}`)]));
+  return { ...files, [`${jsonMount.mountPath}/secrets.json`]: `{ ${objects.join(', ')} }` };
 }

@@ -49,6 +49,7 @@ export class VaultSecretsOperator extends Construct {
       chart: props.chart,
       ...vaultSecretsOperator,
       values: {
+        metricsService: { ports: [{ name: 'metrics', port: 8080 }] },
         controller: {
           replicas: 2,
           // The chart would write both limits, of which Kubernetes allows one.
@@ -60,6 +61,8 @@ export class VaultSecretsOperator extends Construct {
             capabilities: { drop: ['ALL'] },
           },
           manager: {
+            // The chart's proxy wants a token, which Prometheus sends to no pod. Only Prometheus can connect.
+            extraArgs: ['--metrics-bind-address=:8080'],
             globalTransformationOptions: { excludeRaw: true },
             globalVaultAuthOptions: { allowDefaultGlobals: false },
             // Without its tokens, a restarted operator would replace all database users, and restart their applications.

@@ -58,6 +58,12 @@ export const alertRoutes = z
     error: 'is missing, but a receiver has an email address. Give server, user and from.',
   });
 
+/** Keys that the Secret `alert-receivers` needs. */
+export function receiverKeys(routes: AlertRoutes): readonly string[] {
+  const channels = new Set(severities.flatMap((severity) => routes[severity]?.slack ?? []));
+  return [...[...channels].map((channel) => `slack-${channel}`), ...(routes.mailServer ? ['smtp-password'] : [])];
+}
+
 /** Where Alertmanager reads the Secret `alert-receivers`. */
 export const secretsFolder = '/etc/alertmanager/receivers';
 

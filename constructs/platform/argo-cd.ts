@@ -148,6 +148,8 @@ function valuesOf({ namespaces, login }: ArgoCdProps) {
           }),
         }),
       },
+      // Not values: they refer to a key of the Secret `webhook`.
+      secret: { githubSecret: '$webhook:secret', gitlabSecret: '$webhook:secret' },
       rbac: {
         'policy.default': '',
         ...(login && {

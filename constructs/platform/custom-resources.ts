@@ -80,6 +80,12 @@ export abstract class ResourceSet extends Construct {
   /** Adds resources. The same resource again changes nothing. */
   add(...resources: readonly CustomResource[]): void {
     const added = resources.filter((resource) => !this.has(resource));
+    const removed = added.find(({ apiVersion }) => apiVersion === 'external-secrets.io/v1beta1');
+    if (removed) {
+      throw new Error(
+        `${this.node.path}: ${keyOf(removed)}: External Secrets no longer serves v1beta1. Use external-secrets.io/v1.`,
+      );
+    }
     const byKey = <Part>(part: (resource: CustomResource) => Part) =>
       Object.fromEntries(added.map((one) => [keyOf(one), part(one)]));
     checkProps(

@@ -1,3 +1,5 @@
+import { ClusterRoleBindingV1 } from '@cdktf/provider-kubernetes/lib/cluster-role-binding-v1';
+import { ClusterRoleV1 } from '@cdktf/provider-kubernetes/lib/cluster-role-v1';
 import { CronJobV1 } from '@cdktf/provider-kubernetes/lib/cron-job-v1';
 import { NetworkPolicyV1 } from '@cdktf/provider-kubernetes/lib/network-policy-v1';
 import { ServiceAccountV1 } from '@cdktf/provider-kubernetes/lib/service-account-v1';
@@ -21,7 +23,7 @@ import { checkProps, newId, type PropSchemas } from '../props';
 import { caSource, jobContainerSecurity, jobPod, tokenSource } from '../vault-server/job-pod';
 import { releaseName } from '../vault-server/names';
 import { clientLabel } from '../vault-server/network-policies';
-import { jobFolders, saveScript, uploadScript } from './snapshot-scripts';
+import { jobFolders, objectsScript, savedObjects, saveScript, uploadScript } from './snapshot-scripts';
 
 export interface SnapshotJobProps {
   /** Namespace of Vault. */
@@ -47,6 +49,8 @@ export interface SnapshotJobProps {
   readonly awsImage: string;
   /** Memory for the snapshot, which is never written to a disk. */
   readonly memoryMiB: number;
+  /** Whether to also save the applications of Argo CD, ExternalSecrets and namespaces. @default false */
+  readonly gitops?: boolean;
 }
 
 /** Minute, hour, day, month and weekday. */
@@ -69,6 +73,7 @@ const schema = z.strictObject({
   vaultImage: image,
   awsImage: image,
   memoryMiB: whole(128, 65536, 'MiB'),
+  gitops: z.boolean().exactOptional(),
 } satisfies PropSchemas<SnapshotJobProps>);
 
 /** Name of the job, of its service account, and of its role in Vault (policies/snapshot.ts). */
@@ -140,7 +145,7 @@ export class SnapshotJob extends Construct {
               metadata: {
                 labels,
                 // EKS gives the IAM role to every container that is not listed here.
-                annotations: { 'eks.amazonaws.com/skip-containers': 'save' },
+                annotations: { 'eks.amazonaws.com/skip-containers': props.gitops ? 'save,objects' : 'save' },
               },
               spec: podSpec(props),
             },
@@ -149,6 +154,16 @@ export class SnapshotJob extends Construct {
       },
     });
     job.node.addDependency(identity, account, upload);
+    if (!props.gitops) return;
+    const { metadata } = new ClusterRoleV1(this, 'Role', {
+      metadata: { name: snapshotJobName },
+      rule: savedObjects.map(({ group, resource }) => ({ apiGroups: [group], resources: [resource], verbs: ['list'] })),
+    });
+    new ClusterRoleBindingV1(this, 'RoleBinding', {
+      metadata: { name: snapshotJobName },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: metadata.name },
+      subject: [{ kind: 'ServiceAccount', name: snapshotJobName, namespace }],
+    });
   }
 }
 
@@ -166,6 +181,11 @@ function podSpec(props: SnapshotJobProps) {
     resources: { requests: { cpu: '50m', memory: `${memoryMiB}Mi` }, limits: { memory: `${memoryMiB + 256}Mi` } },
   });
   const snapshot = { name: 'snapshot', mountPath: jobFolders.snapshot };
+  const objects = {
+    ...container('objects', props.awsImage, objectsScript, {}),
+    volumeMount: [snapshot, { name: 'kubernetes', mountPath: jobFolders.kubernetes, readOnly: true }],
+  };
+  const kubernetes = [{ serviceAccountToken: { path: 'token' } }, { configMap: [{ name: 'kube-root-ca.crt' }] }];
   return {
     serviceAccountName: snapshotJobName,
     automountServiceAccountToken: false,
@@ -179,6 +199,7 @@ function podSpec(props: SnapshotJobProps) {
         }),
         volumeMount: [snapshot, { name: 'vault', mountPath: jobFolders.vault, readOnly: true }],
       },
+      ...(props.gitops ? [objects] : []),
     ],
     container: [
       {
@@ -194,6 +215,7 @@ function podSpec(props: SnapshotJobProps) {
     volume: [
       { name: 'snapshot', emptyDir: { medium: 'Memory', sizeLimit: `${memoryMiB}Mi` } },
       { name: 'vault', projected: [{ sources: [tokenSource, caSource] }] },
+      ...(props.gitops ? [{ name: 'kubernetes', projected: [{ sources: kubernetes }] }] : []),
     ],
   };
 }

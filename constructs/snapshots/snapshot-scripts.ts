@@ -4,6 +4,8 @@ export const jobFolders = {
   snapshot: '/snapshot',
   /** Volume with `token`, a service account token for Vault, and `ca.crt`. Only the first container mounts it. */
   vault: '/var/run/secrets/vault',
+  /** The same for the API server of Kubernetes. */
+  kubernetes: '/var/run/secrets/cluster',
 } as const;
 
 /**
@@ -34,12 +36,31 @@ vault auth list >> vault-policies.txt
 vault secrets list >> vault-policies.txt
 `;
 
+/** Objects of the cluster that are saved beside a snapshot, to compare with after a recovery. None of them contains a secret. */
+export const savedObjects = [
+  { file: 'argocd-applications.yaml', group: 'argoproj.io', version: 'v1alpha1', resource: 'applications' },
+  { file: 'external-secrets.yaml', group: 'external-secrets.io', version: 'v1', resource: 'externalsecrets' },
+  { file: 'namespaces.yaml', group: '', version: 'v1', resource: 'namespaces' },
+] as const;
+
+/** Saves them. A failure does not prevent the snapshot. Runs in the image of the AWS CLI, which has curl. */
+export const objectsScript = `\
+cd ${jobFolders.snapshot}
+save() {
+  echo "Authorization: Bearer $(cat ${jobFolders.kubernetes}/token)" |
+    curl --fail --silent --show-error --max-time 60 --cacert ${jobFolders.kubernetes}/ca.crt \\
+      --header @- --header 'Accept: application/yaml' --output "$1" "https://kubernetes.default.svc/$2" ||
+    echo "# The API server did not return $2." > "$1"
+}
+${savedObjects.map(({ file, group, version, resource }) => `save ${file} ${group ? `apis/${group}` : 'api'}/${version}/${resource}`).join('\n')}
+`;
+
 /** Uploads the snapshot last, so that a folder with a snapshot is complete. Runs in the image of the AWS CLI. */
 export const uploadScript = `\
 cd ${jobFolders.snapshot}
 kept=daily
 [ "$(cat weekday)" = 7 ] && kept=weekly
-for file in vault-policies.txt vault-raft.snap; do
+for file in $(ls ./*.yaml 2>/dev/null | cut -c 3-) vault-policies.txt vault-raft.snap; do
   aws s3api put-object --bucket "$BUCKET" --key "$FOLDER/$(cat name)/$file" --body "$file" \\
     --checksum-algorithm SHA256 --tagging "kept=$kept" --metadata "$(sed 's/,$//' metadata)"
 done

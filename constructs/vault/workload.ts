@@ -39,6 +39,7 @@ export class Workload extends Principal {
   readonly serviceAccount: string;
   readonly deployment: string;
   readonly token: TokenLifetime;
+  readonly auth: KubernetesAuth | undefined;
   readonly login: KubernetesLogin;
   readonly argoApplication: string | undefined;
 
@@ -51,6 +52,7 @@ export class Workload extends Principal {
     this.serviceAccount = serviceAccount;
     this.deployment = deployment;
     this.argoApplication = argoApplication;
+    this.auth = props.auth;
     this.token = props.token ?? {};
     this.login = new KubernetesLogin(this, { ...login, namespaces: [namespace], serviceAccounts: [serviceAccount] });
   }

@@ -17,9 +17,11 @@ export const namespaces = z.record(
   z.strictObject({
     /** Team that answers for it. */
     owner: text(/^[A-Za-z\d]([\w.-]{0,61}[A-Za-z\d])?$/, 'the value of a label. Write a name without blanks.'),
-    /** Whether its pods can connect to Vault. @default false */
+    /** Whether the example tenants run their applications here, with images from the account's registry. @default false */
+    applications: z.boolean().default(false),
+    /** Whether its pods can connect to Vault. @default - if a Deployment of this program needs it */
     vault: z.boolean().default(false),
-    /** Who can connect to its pods, by port: names of other namespaces, or `load-balancer`. @default - nobody */
+    /** Who can connect to its pods, by port: names of namespaces, `vault` for a database, or `load-balancer`. @default - nobody */
     callers: z.record(port, distinct(z.string()).min(1)).default({}),
     /** Blocks outside the cluster that its pods can connect to, by port, such as those of databases. @default - none */
     connects: z.record(port, distinct(cidr).min(1)).default({}),
@@ -33,7 +35,7 @@ export const namespaces = z.record(
 );
 
 export function* namespaceMistakes({ namespaces }: Environment): Iterable<Mistake> {
-  const known = [...Object.keys(namespaces), loadBalancer];
+  const known = [...Object.keys(namespaces), 'vault', loadBalancer];
   for (const [name, { callers }] of Object.entries(namespaces)) {
     for (const [port, names] of Object.entries(callers)) {
       const unknown = names.findIndex((caller) => !known.includes(caller));

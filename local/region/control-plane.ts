@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -18,6 +18,7 @@ import { provideVolumes } from './volumes';
 export class ControlPlane {
   /** Kubeconfig of an administrator, for nodes and controllers. People and Terraform log in as on AWS. */
   readonly kubeconfig: string;
+  private readonly servers: Child[] = [];
 
   private constructor(
     private readonly addresses: Addresses,
@@ -28,12 +29,19 @@ export class ControlPlane {
 
   static async start(addresses: Addresses, programs: Programs): Promise<ControlPlane> {
     const plane = new ControlPlane(addresses, programs);
-    await plane.startApiServer();
-    plane.startControllers();
-    await Promise.all([plane.installDns(), plane.startIdentityWebhook()]);
-    plane.startPolicyController();
+    await plane.startEmpty();
     provideVolumes(plane);
     return plane;
+  }
+
+  /** Starts all servers, without the objects that the cluster had before. */
+  async startEmpty(): Promise<void> {
+    await Promise.all(this.servers.splice(0).map((server) => server.kill()));
+    rmSync(join(regionFolder, 'etcd'), { recursive: true, force: true });
+    await this.startApiServer();
+    this.startControllers();
+    await Promise.all([this.installDns(), this.startIdentityWebhook()]);
+    this.startPolicyController();
   }
 
   /** Writes a kubeconfig with a client certificate. @param subject Groups as `O`, user as `CN`. */
@@ -178,7 +186,8 @@ export class ControlPlane {
 
   private start(name: string, program: Command, flags: Readonly<Record<string, string | number | boolean>>): Child {
     const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
-    return new Child({ name, command: [...program, ...args], env: process.env, logFile: this.log(name) });
+    this.servers.push(new Child({ name, command: [...program, ...args], env: process.env, logFile: this.log(name) }));
+    return this.servers.at(-1)!;
   }
 
   private log(name: string): string {

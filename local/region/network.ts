@@ -84,6 +84,8 @@ export function createVpc(addresses: Addresses): void {
   const resolver = realpathSync('/etc/resolv.conf');
   // Network namespaces of nodes get names there, which must not appear on the machine.
   execFileSync('mount', ['-t', 'tmpfs', 'region', '/run']);
+  // Nodes see the volumes that are mounted after their start.
+  execFileSync('mount', ['--make-rshared', '/']);
   mkdirSync('/run/netns');
   mkdirSync(dirname(resolver), { recursive: true });
   if (!existsSync(resolver)) writeFileSync(resolver, '');

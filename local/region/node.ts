@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Child } from '../../cli/clients/process';
 import { recipes } from '../../tools/images/images';
@@ -20,6 +20,16 @@ export interface NodeProps extends NodeNetwork {
   readonly machineImage: string;
 }
 
+/** The kubelet, CNI plugins and CSI drivers write to fixed folders. Each node has its own, and those of the machine stay as they are. */
+const mountScript = `for folder in /run/secrets-store-csi-providers /var/log /var/lib; do
+  mkdir -p "$0$folder" "$folder"
+  mount --bind "$0$folder" "$folder"
+done
+mount --make-rshared /
+echo $$ > "$0/pid"
+exec "$@"`;
+const ownMounts = ['unshare', '--mount', '--propagation=slave', 'sh', '-ec', mountScript];
+
 /** A node of the cluster: containerd, kubelet and kube-proxy in a network namespace and a cgroup of their own. */
 export class Node {
   /** Whether the machine has power. */
@@ -37,18 +47,15 @@ export class Node {
 
   async start(): Promise<void> {
     const { name, machineImage } = this.props;
-    const folders = {
-      data: join(this.folder, 'containerd'),
-      state: `/run/containerd-${name}`,
-      socket: `/run/${name}.sock`,
-    };
+    const socket = `/run/${name}.sock`;
+    const folders = { data: join(this.folder, 'containerd'), state: `/run/containerd-${name}`, socket };
     await copyMachineImage(machineImage, folders.data);
     const configuration = containerdConfiguration(folders, this.podRuntime());
-    const { socket } = folders;
-    const containerd = startContainerd(inNetworkOf(name, ['containerd']), name, configuration, socket);
-    await containerd.untilReady(async () => existsSync(socket));
+    const command = inNetworkOf(name, [...ownMounts, this.folder, 'containerd']);
+    await startContainerd(command, name, configuration, socket).untilReady(async () => existsSync(socket));
     this.startPolicyAgent();
-    this.run('kubelet', this.kubelet(socket));
+    const pid = readFileSync(join(this.folder, 'pid'), 'utf8').trim();
+    this.run('kubelet', ['nsenter', '--mount', `--target=${pid}`, ...this.kubelet(socket)]);
     const { kubeconfig } = this.plane;
     const proxy = [`--kubeconfig=${kubeconfig}`, `--hostname-override=${name}`, '--conntrack-max-per-core=0'];
     this.run('kube-proxy', [...this.programs.proxy, ...proxy, `--bind-address=${this.props.address}`]);
@@ -114,7 +121,6 @@ exec "$@"`;
       clusterDomain: 'cluster.local',
       containerRuntimeEndpoint: `unix://${socket}`,
       failSwapOn: false,
-      podLogsDir: join(this.folder, 'logs'),
       volumePluginDir: join(this.folder, 'plugins'),
       tlsCertFile: tls.certificate,
       tlsPrivateKeyFile: tls.key,
@@ -130,8 +136,6 @@ exec "$@"`;
       ...this.programs.kubelet,
       `--config=${file}`,
       `--kubeconfig=${this.plane.kubeconfigOf(`node-${name}`, `/O=system:nodes/CN=system:node:${name}`)}`,
-      `--root-dir=${join(this.folder, 'kubelet')}`,
-      `--cert-dir=${join(this.folder, 'kubelet/pki')}`,
       `--hostname-override=${name}`,
       `--node-ip=${address}`,
       `--node-labels=${Object.entries({ ...zones, ...labels })
@@ -150,12 +154,7 @@ exec "$@"`;
         {
           type: 'ptp',
           ipMasq: false,
-          ipam: {
-            type: 'host-local',
-            dataDir: join(this.folder, 'addresses'),
-            ranges: [[{ subnet: pods }]],
-            routes: [{ dst: '0.0.0.0/0' }],
-          },
+          ipam: { type: 'host-local', ranges: [[{ subnet: pods }]], routes: [{ dst: '0.0.0.0/0' }] },
         },
         { type: 'eks-node', node: this.props.address, agent: this.policySocket },
         { type: 'portmap', capabilities: { portMappings: true } },

@@ -75,6 +75,14 @@ export class Region {
     await this.startReadyNode(node.props);
   }
 
+  /** Replaces the cluster with an empty one, with new nodes. All objects and volumes are lost. */
+  async replaceCluster(): Promise<void> {
+    const { nodes } = this;
+    for (const node of nodes) node.stop();
+    await (await this.plane).startEmpty();
+    for (const { props } of nodes) await this.startReadyNode(props);
+  }
+
   /** Disconnects a zone during `work`. */
   async withoutZone<T>(zone: string, work: () => Promise<T>): Promise<T> {
     const nodes = this.nodes.filter(({ props }) => props.zone === zone);

@@ -23,7 +23,10 @@ export class EcommerceDatabases extends Construct {
   readonly admin: DatabaseRole<'postgresql'>;
   private readonly engine: DatabaseEngine;
 
-  constructor(scope: Construct, address: DatabaseAddress = { host: 'postgres.ecommerce.svc.cluster.local' }) {
+  constructor(
+    scope: Construct,
+    readonly address: DatabaseAddress = { host: 'postgres.ecommerce.svc.cluster.local' },
+  ) {
     super(scope, 'databases');
     this.engine = new DatabaseEngine(this, 'engine', { path: 'ecommerce-db', maxTtl: Duration.hours(24) });
     const shop = this.connect('ecommerce-db', address, 'ecommerce', 'vault-admin');

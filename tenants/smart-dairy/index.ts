@@ -39,7 +39,14 @@ export class SmartDairy extends Construct {
 
     const auth = new KubernetesAuth(this, 'kubernetes', { path: 'smart-dairy/k8s' });
     for (const stage of stages) {
-      new Workloads(this, `workloads-${stage}`, { auth, stage, secrets, databases, keys, clouds, certificates });
+      const engines = { secrets, databases, keys, clouds, certificates };
+      new Workloads(this, `workloads-${stage}`, {
+        ...engines,
+        auth,
+        stage,
+        tenant: props,
+        databaseHost: server(stage).host,
+      });
     }
     new Pipelines(this, 'pipelines', { environment, issuers, kubernetes: auth, secrets, databases });
     new People(this, 'people', { stages, secrets, intermediate: certificates.intermediate });

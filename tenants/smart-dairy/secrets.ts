@@ -45,6 +45,8 @@ export class Secrets extends Construct {
   readonly deployProduction: KvSecret | undefined;
   /** Paths of secrets that only the security lead can read. */
   readonly critical: string[] = [];
+  /** API keys of milk-tracker. */
+  readonly apiKeys = new Map<Stage, KvSecret>();
   private readonly senders = new Map<Stage, readonly KvSecret[]>();
 
   constructor(scope: Construct, id: string, { stages }: SecretsProps) {
@@ -82,11 +84,12 @@ export class Secrets extends Construct {
   private declareKeys(stage: Stage): void {
     for (const app of ['milk-tracker', 'payment-service'])
       this.declareKey(`apps/${app}/${stage}/payment-gateway`, stage, { api_key: asked });
-    this.declareKey(`apps/milk-tracker/${stage}/api-keys`, stage, {
+    const keys = this.declareKey(`apps/milk-tracker/${stage}/api-keys`, stage, {
       payment_gateway: asked,
       sms_provider: asked,
       email_provider: asked,
     });
+    this.apiKeys.set(stage, keys);
   }
 
   /**

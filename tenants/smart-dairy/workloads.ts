@@ -1,20 +1,24 @@
 import { Construct } from 'constructs';
+import { Deployment } from '../../constructs/delivery/deployment';
 import type { KubernetesAuth } from '../../constructs/vault/auth/kubernetes-auth';
 import { KubernetesLogin, type KubernetesLoginProps } from '../../constructs/vault/auth/kubernetes-login';
 import { Duration } from '../../constructs/vault/duration';
 import { Principal } from '../../constructs/vault/principal';
 import type { Stage } from '../../constructs/vault/stage';
 import { Workload } from '../../constructs/vault/workload';
+import { application, runsIn, type TenantProps } from '../tenant';
 import { type Application, applications, named } from './applications';
 import type { Certificates } from './certificates';
 import type { Clouds } from './clouds';
 import type { Databases } from './databases';
 import type { Keys } from './keys';
-import type { Secrets } from './secrets';
+import { type ApplicationWithDatabase, databaseUsers, type Secrets } from './secrets';
 
 export interface WorkloadsProps {
   readonly auth: KubernetesAuth;
+  readonly tenant: TenantProps;
   readonly stage: Stage;
+  readonly databaseHost: string;
   readonly secrets: Secrets;
   readonly databases: Databases;
   readonly keys: Keys;
@@ -33,17 +37,35 @@ export class Workloads extends Construct {
     private readonly props: WorkloadsProps,
   ) {
     super(scope, id);
-    const { stage, databases } = props;
+    const { stage, databases, tenant } = props;
     for (const app of applications) {
       const principal = this.addApplication(app);
       if (app === 'milk-tracker') this.grantMilkTracker(principal);
       else databases.staticUserOf(app, stage)?.grantCredentials(principal);
+      if (app !== 'notification-service' && runsIn(tenant, principal.namespace)) this.deploy(app, principal);
     }
     this.addStaticUser();
-    this.addCertManager();
+    if (!runsIn(tenant, named('milk-tracker', stage))) this.addCertManager();
   }
 
-  private addApplication(app: Application): Principal {
+  private deploy(app: ApplicationWithDatabase, workload: Workload): void {
+    const { tenant, stage, databaseHost, databases, secrets, certificates } = this.props;
+    const env = { DB_HOST: databaseHost, DB_NAME: `${databaseUsers[app].database}_${stage}` };
+    // milk-tracker asks for its database users itself.
+    const callsVault = app === 'milk-tracker';
+    new Deployment(workload, { ...application(tenant, `smart-dairy/${app}:v2.1.0`), env, callsVault });
+    if (app === 'milk-tracker') {
+      const onChange = 'reloads-itself';
+      secrets.apiKeys.get(stage)!.deliver(workload, { as: 'api-keys', by: 'agent', onChange });
+      certificates.roleOf(app, stage).deliver(workload, { as: 'milk-tracker-tls', by: 'cert-manager', onChange });
+    } else {
+      databases
+        .staticUserOf(app, stage)!
+        .deliver(workload, { as: app.replace('service', 'db-creds'), onChange: 'restart' });
+    }
+  }
+
+  private addApplication(app: Application): Workload {
     const { auth, stage, secrets } = this.props;
     const name = named(app, stage);
     const principal = new Workload(this, `${app}-${stage}`, {
@@ -81,7 +103,7 @@ export class Workloads extends Construct {
     databases.staticUserOf('milk-tracker', stage)?.grantCredentials(principal);
   }
 
-  /** cert-manager logs in with the application's service account, but with its own audience. That needs another role. */
+  /** For an Issuer that the team creates itself. It logs in with the application's service account, but with its own audience. */
   private addCertManager(): void {
     const { stage, certificates } = this.props;
     const name = named('milk-tracker-cert-manager', stage);

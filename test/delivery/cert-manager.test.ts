@@ -43,7 +43,7 @@ test('a certificate has the names, the lifetime and the kind of key of its role,
     secretName: 'payment-tls',
     dnsNames: ['payment.example.org'],
     duration: '604800s',
-    renewBefore: '201600s',
+    renewBefore: '86400s',
     privateKey: { algorithm: 'ECDSA', size: 256 },
   });
 });

@@ -13,7 +13,11 @@ const program: DeploymentProps = {
 };
 
 /** Objects in the cluster, by kind. */
-const delivered = (by: 'agent' | 'operator', props: Partial<DeliveryProps<'api_key'>> = {}, deployed = true) => {
+const delivered = (
+  by: 'agent' | 'csi' | 'operator',
+  props: Partial<DeliveryProps<'api_key'>> = {},
+  deployed = true,
+) => {
   const template = Template.of((stack) => {
     const keys = new KvEngine(stack, 'kv', { path: 'shop' }).secret('payment/api-keys', {
       fields: { api_key: asked, signing_key: random(64) },
@@ -40,7 +44,9 @@ test('the agent keeps values in memory, and copies none into the cluster', () =>
 test('the application starts when the agent has written all files', () => {
   const [agent] = podOf(inMemory).initContainers;
   expect(agent).toMatchObject({ restartPolicy: 'Always', image: program.agentImage });
-  expect(agent.startupProbe.exec.command.at(-1)).toBe('test -s /run/secrets/payment-keys/api_key');
+  expect(agent.startupProbe.exec.command.at(-1)).toBe(
+    'test -e /run/secrets/payment-keys/api_key && test -e /run/agent/secrets.json',
+  );
 });
 
 test('nobody else can use the token of the agent', () => {
@@ -48,18 +54,39 @@ test('nobody else can use the token of the agent', () => {
   expect(Object.keys(config).sort()).toEqual(['auto_auth', 'template', 'template_config', 'vault']);
   expect(Object.keys(config.auto_auth)).toEqual(['method']);
   const [application] = podOf(inMemory).containers;
-  expect(application.volumeMounts.map(({ name }: { name: string }) => name)).toEqual(['tmp', 'payment-keys']);
+  expect(application.volumeMounts.map(({ name }: { name: string }) => name)).toEqual([
+    'tmp',
+    'vault-agent-json',
+    'payment-keys',
+  ]);
 });
 
 test('the application finds its files in the same place, whoever delivers them', () => {
   const copied = delivered('operator');
   expect(copied).toHaveProperty('VaultStaticSecret');
-  expect(podOf(copied).containers).toEqual(podOf(inMemory).containers);
+  for (const objects of [copied, inMemory, delivered('csi')]) {
+    expect(podOf(objects).containers[0].volumeMounts).toContainEqual({
+      name: 'payment-keys',
+      mountPath: '/run/secrets/payment-keys',
+      readOnly: true,
+    });
+  }
   expect(podOf(copied).initContainers).toEqual([]);
 });
 
 test('what the agent cannot do is refused', () => {
   expect(() => delivered('agent', { onChange: 'restart' })).toThrow(
     "payment-keys: onChange: 'restart' needs the operator. Others change files, and restart nothing. Use 'reloads-itself', or remove by.",
+  );
+});
+
+test('a variable needs a restart, and a field that is delivered', () => {
+  const env = { API_KEY: 'api_key' } as const;
+  expect(podOf(delivered('operator', { env, onChange: 'restart' })).containers[0].env).toEqual([
+    { name: 'API_KEY', valueFrom: { secretKeyRef: { name: 'payment-keys', key: 'api_key' } } },
+  ]);
+  expect(() => delivered('operator', { env })).toThrow('env: Environment variables never change in a running pod.');
+  expect(() => delivered('operator', { env: { KEY: 'signing_key' as 'api_key' }, onChange: 'restart' })).toThrow(
+    'env: has a field that is not delivered.',
   );
 });

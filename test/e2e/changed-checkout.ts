@@ -31,12 +31,7 @@ export class ChangedCheckout {
     this.replace('environments/local.ts', "region: 'ap-southeast-1',", '$&\n  logRetentionDays: 545,');
     const reader = "admin: { readerRoleArn: 'arn:aws:iam::123456789012:role/ann' }";
     this.replace('environments/local.ts', 'admin: {}', reader);
-    this.replace('tenants/ecommerce.ts', "this.credentials('payment-service/api-keys'", 'const apiKeys = $&');
-    this.replace(
-      'tenants/ecommerce.ts',
-      '.grantRead(payment);',
-      ';\n    apiKeys.grantRead(payment);\n    apiKeys.grantRead(user);',
-    );
+    this.replace('tenants/ecommerce.ts', 'apiKeys.grantRead(payment);', '$&\n    apiKeys.grantRead(user);');
     this.commit();
     return this;
   }

@@ -22,20 +22,22 @@ import { printSummary } from './summary';
  *
  * @param env Variables of the user.
  * @param settings Changes to environments/local.ts. They are made in a copy of the last commit. @default - none
+ * @returns whether this machine can run it.
  */
 export async function checkInRegion(
   part: string,
   results: Results,
   env: NodeJS.ProcessEnv,
   settings?: Partial<EnvironmentInput>,
-): Promise<void> {
+): Promise<boolean> {
   const environment = parseEnvironment({ ...local, ...settings });
   const missing = await missingRequirements(synthesize({ environments: [environment] }).stacks);
   if (missing.length > 0) {
     const leaveOut = () => {
       throw new Skip(missing.join(' '));
     };
-    return results.run([results.check(`${part}: deploy the environment into a region on this machine`, leaveOut)]);
+    await results.run([results.check(`${part}: deploy the environment into a region on this machine`, leaveOut)]);
+    return false;
   }
   const before = await machine();
   const copy = settings && new ChangedCheckout(join(runFolder, part));
@@ -56,6 +58,7 @@ export async function checkInRegion(
       return undefined;
     }),
   ]);
+  return true;
 }
 
 /** Deploys the environment, and runs checks with a root token. Ends this process, and with it the region. */
@@ -104,11 +107,14 @@ async function destroy({ deployment, environment }: RegionRun): Promise<string> 
 /** File in which the process in a region reports its results. */
 const countsFile = (part: string) => join(runFolder, `${part}.json`);
 
-/** Mounts and firewall rules of the machine. */
+/** Mounts, firewall rules, and files of container runtimes of the machine. */
 async function machine(): Promise<string> {
   return [
     await output('findmnt', '--noheadings', '--output', 'TARGET', '--list'),
     await output('iptables-save'),
+    ...['/var/lib/kubelet', '/var/lib/cni', '/var/log/containers', '/var/log/pods'].map(
+      (folder) => existsSync(folder) && readdirSync(folder),
+    ),
   ].join();
 }
 

@@ -1,6 +1,7 @@
 import { runProgram } from '../../synth/run-program';
 import { suggestion } from '../../synth/suggestion';
 import { checkAccount } from './account';
+import { allApplications, withoutOperators } from './delivery/settings';
 import { checkInRegion } from './in-region';
 import { wholePlatform } from './platform/settings';
 import { Results } from './results';
@@ -10,10 +11,13 @@ runProgram(async () => {
   // The first part sends the clients of AWS in this process to an emulator.
   const env = { ...process.env };
   const results = new Results();
-  const parts: Readonly<Record<string, () => Promise<void>>> = {
+  const parts: Readonly<Record<string, () => Promise<unknown>>> = {
     account: () => checkAccount(results),
     region: () => checkInRegion('region', results, env),
     platform: () => checkInRegion('platform', results, env, wholePlatform),
+    delivery: async () =>
+      (await checkInRegion('delivery', results, env, allApplications)) ||
+      checkInRegion('delivery', results, env, withoutOperators),
   };
   const [known, wanted] = [Object.keys(parts), process.argv.slice(2)];
   const unknown = wanted.find((name) => !known.includes(name));

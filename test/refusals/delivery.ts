@@ -1,3 +1,4 @@
+import { CsiDriver } from '../../constructs/delivery/csi';
 import { Deployment } from '../../constructs/delivery/deployment';
 import { ExternalSecretsOperator } from '../../constructs/delivery/external-secrets-operator';
 import { VaultSecretsOperator } from '../../constructs/delivery/vault-secrets-operator';
@@ -7,8 +8,15 @@ import { Workload } from '../../constructs/vault/workload';
 import type { Samples } from './sample';
 
 export const delivery: Samples = {
+  CsiDriverProps: {
+    props: () => ({
+      chart: { chart: 'secrets-store-csi-driver', version: '1.5.5' },
+      providerChart: { chart: 'vault', version: '0.34.1' },
+    }),
+    make: (stack, props) => new CsiDriver(stack, 'driver', props),
+  },
   DeliveryProps: {
-    props: () => ({ as: 'payment-keys', fields: ['api_key'], by: 'operator', onChange: 'restart' }),
+    props: () => ({ as: 'payment-keys', fields: ['api_key'], env: {}, by: 'operator', onChange: 'restart' }),
     make: (stack, props) =>
       new KvEngine(stack, 'kv', { path: 'shop' })
         .secret('keys', { fields: { api_key: asked, signing_key: asked } })

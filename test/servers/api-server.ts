@@ -1,4 +1,5 @@
 import { generateKeyPairSync } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { join } from 'node:path';
@@ -94,11 +95,7 @@ export class ApiServer implements KubernetesAddress {
 }
 
 /** Returns whether the API server has started completely. It serves requests before its default roles exist. */
-function isReady(endpoint: string, ca: string): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    get(`${endpoint}/readyz`, { ca, agent: false }, (answer) => {
-      answer.resume();
-      resolve(answer.statusCode === 200);
-    }).once('error', reject);
-  });
+async function isReady(endpoint: string, ca: string): Promise<boolean> {
+  const [answer] = await once(get(`${endpoint}/readyz`, { ca, agent: false }), 'response');
+  return answer.resume().statusCode === 200;
 }

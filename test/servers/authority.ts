@@ -65,23 +65,19 @@ function utc(milliseconds: number): string {
   return `${new Date(milliseconds).toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
 }
 
-function configuration(names: string): string {
-  return [
-    '[ca]',
-    'default_ca = drills',
-    '[drills]',
-    'database = index.txt',
-    'serial = serial.txt',
-    'new_certs_dir = .',
-    'default_md = sha256',
-    'policy = anyone',
-    'unique_subject = no',
-    'x509_extensions = listener',
-    '[anyone]',
-    'commonName = supplied',
-    '[listener]',
-    `subjectAltName = ${names}`,
-    'extendedKeyUsage = serverAuth',
-    '',
-  ].join('\n');
-}
+const configuration = (names: string) => `[ca]
+default_ca = drills
+[drills]
+database = index.txt
+serial = serial.txt
+new_certs_dir = .
+default_md = sha256
+policy = anyone
+unique_subject = no
+x509_extensions = listener
+[anyone]
+commonName = supplied
+[listener]
+subjectAltName = ${names}
+extendedKeyUsage = serverAuth
+`;

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { request } from 'node:https';
 import { json } from 'node:stream/consumers';
 import type { KubernetesAddress } from '../../local/region/eks';
@@ -7,9 +8,7 @@ export interface KubernetesObject {
   readonly status?: { readonly token?: string };
 }
 
-type Answer = KubernetesObject & { readonly message?: string };
-
-/** A client of one API server. */
+/** A client of one API server. If it refuses a request, the error has its answer. */
 export class KubernetesClient {
   constructor(
     private readonly address: KubernetesAddress,
@@ -22,53 +21,37 @@ export class KubernetesClient {
     return new KubernetesClient(this.address, this.token, user);
   }
 
-  /** @throws Error with the answer of the API server if it refuses the request. */
-  async get(path: string): Promise<unknown> {
-    const { status, answer } = await this.ask('GET', path);
-    if (status >= 300) throw new Error(`GET ${path}: ${status} ${answer.message}`);
-    return answer;
+  get(path: string): Promise<unknown> {
+    return this.ask('GET', path);
   }
 
-  /**
-   * @param path Path of the collection, for example `/api/v1/namespaces`.
-   * @returns undefined if the object exists already.
-   * @throws Error with the answer of the API server if it refuses the object.
-   */
-  async create(path: string, object: object): Promise<KubernetesObject | undefined> {
-    const { status, answer } = await this.ask('POST', path, object);
-    if (status === 409) return undefined;
-    if (status >= 300) throw new Error(`POST ${path}: ${status} ${answer.message}`);
-    return answer;
+  /** @param path Of the collection, for example `/api/v1/namespaces`. @returns undefined if the object exists already. */
+  create(path: string, object: object): Promise<KubernetesObject | undefined> {
+    return this.ask('POST', path, object, 409);
   }
 
-  /** @throws Error with the answer of the API server if it refuses the object. */
   async replace(path: string, object: object): Promise<void> {
-    const { status, answer } = await this.ask('PUT', path, object);
-    if (status >= 300) throw new Error(`PUT ${path}: ${status} ${answer.message}`);
+    await this.ask('PUT', path, object);
   }
 
   /** Deletes an object at once. Does nothing if there is none. */
   async remove(path: string): Promise<void> {
-    const { status, answer } = await this.ask('DELETE', path, { gracePeriodSeconds: 0 });
-    if (status >= 300 && status !== 404) throw new Error(`DELETE ${path}: ${status} ${answer.message}`);
+    await this.ask('DELETE', path, { gracePeriodSeconds: 0 }, 404);
   }
 
-  private ask(method: string, path: string, object?: object): Promise<{ status: number; answer: Answer }> {
+  private async ask(method: string, path: string, object?: object, ignored?: number) {
     const { endpoint, certificateAuthority: ca } = this.address;
     const headers = {
       authorization: `Bearer ${this.token}`,
       'content-type': 'application/json',
       ...(this.user && { 'impersonate-user': this.user, 'impersonate-group': 'system:masters' }),
     };
-    return new Promise((resolve, reject) => {
-      const sent = request(`${endpoint}${path}`, { method, ca, headers, agent: false }, (response) => {
-        json(response).then(
-          (answer) => resolve({ status: response.statusCode ?? 0, answer: answer as Answer }),
-          reject,
-        );
-      });
-      sent.once('error', reject).end(object && JSON.stringify(object));
-    });
+    const sent = request(`${endpoint}${path}`, { method, ca, headers, agent: false });
+    const [response] = await once(sent.end(object && JSON.stringify(object)), 'response');
+    const answer = (await json(response)) as KubernetesObject & { readonly message?: string };
+    if (response.statusCode === ignored) return undefined;
+    if (response.statusCode >= 300) throw new Error(`${method} ${path}: ${response.statusCode} ${answer.message}`);
+    return answer;
   }
 
   /** Returns a token that is valid for ten minutes. Creates the account if it is missing. */

@@ -30,13 +30,19 @@ test('protected resources keep their Terraform addresses', () => {
       "platform kubernetes_namespace_v1.aws-load-balancer-controller-namespace_039DE114",
       "platform kubernetes_namespace_v1.cert-manager-namespace_09AE790C",
       "platform kubernetes_namespace_v1.cluster-autoscaler-namespace_D2D4A32D",
+      "platform kubernetes_namespace_v1.delivery-service-namespace_A759D2A0",
+      "platform kubernetes_namespace_v1.ecommerce-namespace_E3E8487A",
       "platform kubernetes_namespace_v1.external-secrets-namespace_42955099",
       "platform kubernetes_namespace_v1.falco-namespace_AD74CD94",
       "platform kubernetes_namespace_v1.gatekeeper-system-namespace_A2B63521",
       "platform kubernetes_namespace_v1.kgc-namespace_90A79909",
+      "platform kubernetes_namespace_v1.milk-tracker-namespace_DA9AD5A5",
       "platform kubernetes_namespace_v1.monitoring-namespace_503476B4",
+      "platform kubernetes_namespace_v1.payment-service-namespace_6D78EE06",
       "platform kubernetes_namespace_v1.production-namespace_CA8CB674",
+      "platform kubernetes_namespace_v1.secrets-store-csi-driver-namespace_C010A624",
       "platform kubernetes_namespace_v1.vault-namespace_B30A4DFA",
+      "platform kubernetes_namespace_v1.vault-secrets-operator-namespace_70D1D476",
       "platform kubernetes_namespace_v1.velero-namespace_14EB426E",
       "seal aws_kms_key.recovery-shares_Key_5CC7AE22",
       "seal aws_kms_key.recovery-shares_RecoveryKey_F5F6727B",
@@ -95,6 +101,8 @@ test('protected resources keep their Terraform addresses', () => {
       "vault vault_auth_backend.kubernetes_F1EBCA1C",
       "vault vault_jwt_auth_backend.github_6EF23427",
       "vault vault_jwt_auth_backend.oidc_7DBC7B85",
+      "vault vault_mount.operator-cache_transit_AAEC98F0",
+      "vault vault_transit_secret_backend_key.operator-cache_transit_tokens_2929F5CB",
     ]
   `);
 });

@@ -45,7 +45,7 @@ test('in production, applications cannot start without the check of Gatekeeper',
 });
 
 test('without Gatekeeper, its namespace does not exist', () => {
-  expect(platformNamespaces(environment, false)).toHaveProperty('gatekeeper-system');
+  expect(platformNamespaces(environment, [])).toHaveProperty('gatekeeper-system');
   const without = parseEnvironment({ ...prod, admission: { enforcement: 'off' } });
-  expect(platformNamespaces(without, false)).not.toHaveProperty('gatekeeper-system');
+  expect(platformNamespaces(without, [])).not.toHaveProperty('gatekeeper-system');
 });

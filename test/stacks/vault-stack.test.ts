@@ -75,7 +75,8 @@ test.each(every)(
 test.each(every)('in %s, the snapshot job logs in with its service account for ten minutes', (environment) => {
   const { compliance } = synthesizeAll().environments.find(({ name }) => name === environment)!;
   const jobs = ['vault-snapshot', ...(compliance ? ['compliance-check'] : [])];
-  expect(configs(vault(environment), 'vault_kubernetes_auth_backend_role')).toMatchObject(
+  const roles = configs(vault(environment), 'vault_kubernetes_auth_backend_role');
+  expect(roles.filter(({ role_name }) => role_name !== 'vault-secrets-operator')).toMatchObject(
     jobs.map((job) => ({
       role_name: job,
       bound_service_account_names: [job],

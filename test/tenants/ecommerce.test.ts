@@ -207,17 +207,11 @@ describe('services', () => {
     expect(client).not.toHaveProperty('secret_key');
   });
 
-  test('only the sample logs in by its service account in production (EC-AUTH-4)', () => {
-    const roles = (props: Partial<TenantProps>) => ecommerce(props).resources('vault_kubernetes_auth_backend_role');
-    expect(roles(prod)).toEqual([
-      expect.objectContaining({
-        role_name: 'ecommerce-app',
-        bound_service_account_names: ['ecommerce-service-account'],
-        token_policies: ['ecommerce-sample'],
-      }),
-    ]);
-    expect(roles({})).toHaveLength(6);
-    for (const role of roles({})) {
+  test('each service has a login for its own service account, which deliveries use (EC-AUTH-4)', () => {
+    const roles = ecommerce(prod).resources('vault_kubernetes_auth_backend_role');
+    const accounts = roles.flatMap((role) => role['bound_service_account_names']);
+    expect([roles.length, accounts.length, new Set(accounts).size]).toEqual([6, 6, 6]);
+    for (const role of roles) {
       expect(role).toMatchObject({ audience: 'vault', bound_service_account_namespaces: ['ecommerce'] });
     }
   });

@@ -34,7 +34,6 @@ test('secrets are due after 90 days, those of databases after 30, and belong to 
     'databases/postgres/dev/myapp 30 dev',
     'databases/postgres/prod/myapp 30 prod',
     'databases/postgres/staging/myapp 30 staging',
-    'platform/alertmanager 90 undefined',
     'platform/argocd 90 undefined',
   ]);
 });
@@ -69,7 +68,7 @@ describe('rights are those of the requirement, row by row (gitops 5)', () => {
 
   test('operators can write the first value of every secret, and read none', () => {
     const seeded = rules(all, 'gitops-seed');
-    expect(Object.keys(seeded)).toHaveLength(16);
+    expect(Object.keys(seeded)).toHaveLength(14);
     for (const [path, capabilities] of Object.entries(seeded)) {
       expect(capabilities).toEqual(path.startsWith('secret/data/') ? ['update', 'patch'] : ['read']);
     }

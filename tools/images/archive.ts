@@ -15,7 +15,7 @@ const architectures: Partial<Record<NodeJS.Architecture, string>> = { x64: 'amd6
  * @returns path of the archive
  */
 export async function writeArchive(
-  { name, folders = [], config }: Recipe,
+  { name, aliases = [], folders = [], config }: Recipe,
   root: string,
   work: string,
 ): Promise<string> {
@@ -42,7 +42,7 @@ export async function writeArchive(
     rootfs: { type: 'layers', diff_ids: [`sha256:${digest.digest('hex')}`] },
   });
   const imageFile = `${createHash('sha256').update(image).digest('hex')}.json`;
-  const manifest = [{ Config: imageFile, RepoTags: [name], Layers: ['layer.tar'] }];
+  const manifest = [{ Config: imageFile, RepoTags: [name, ...aliases], Layers: ['layer.tar'] }];
   writeFileSync(join(work, imageFile), image);
   writeFileSync(join(work, 'manifest.json'), JSON.stringify(manifest));
   await tar('--create', 'image.tar', work, ...owner(), 'manifest.json', imageFile, 'layer.tar');

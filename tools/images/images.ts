@@ -15,6 +15,8 @@ interface ImageConfig {
 export interface Recipe {
   /** Name with registry and tag, as pods use it. */
   readonly name: string;
+  /** More names. @default - none */
+  readonly aliases?: readonly string[];
   /** Program that the image is for. @default - the first Debian package */
   readonly program?: {
     readonly path: string;
@@ -63,7 +65,7 @@ exec "$@"
   },
   awsCli: {
     name: imageName(deployed.awsCli),
-    packages: ['awscli', 'busybox-static'],
+    packages: ['awscli', 'curl', 'busybox-static'],
     config: { Entrypoint: ['aws'] },
   },
   kubectl: {
@@ -107,12 +109,6 @@ export const testRecipes = {
     },
     packages: ['busybox-static'],
     config: { Entrypoint: ['cp', '/velero-plugin-for-aws', '/target/'], User: '65532:65532' },
-  },
-  /** For test/e2e/region/stand-in.py, which stands in for applications with a database. */
-  standIn: {
-    name: '123456789012.dkr.ecr.ap-southeast-1.amazonaws.com/stand-in:1.0',
-    packages: ['python3-psycopg2', 'busybox-static'],
-    config: { Entrypoint: ['/usr/bin/python3'], User: '65532:65532' },
   },
 } satisfies Record<string, Recipe>;
 

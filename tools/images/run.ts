@@ -4,6 +4,7 @@ import { counted, table } from '../../cli/output';
 import { cacheFolder } from '../../local/cache';
 import { Steps } from '../../local/progress';
 import { runProgram } from '../../synth/run-program';
+import { standIn } from '../../test/e2e/delivery/stand-in-image';
 import { type BuiltImage, buildImage } from './build';
 import { recipes, testRecipes } from './images';
 
@@ -13,7 +14,7 @@ runProgram(async () => {
   const built: BuiltImage[] = [];
   const steps = new Steps();
   await steps.run(
-    Object.values({ ...recipes, ...testRecipes }).map((recipe) =>
+    Object.values({ ...recipes, ...testRecipes, standIn }).map((recipe) =>
       steps.step(recipe.name, async (say) => {
         const image = await buildImage(recipe, folder, say);
         built.push(image);

@@ -1,6 +1,7 @@
 import { failure, ok } from '../../../compliance/finding';
 import { releaseName } from '../../../constructs/vault-server/names';
 import { platform } from '../../../stacks/names';
+import { blocks } from '../../../synth/terraform-json';
 import type { Kubectl } from '../../clients/kubectl';
 import { poll } from '../../poll';
 import { type SecurityTest, type TestPod, testPort } from '../test-cluster';
@@ -38,13 +39,18 @@ export const connections: SecurityTest = {
       [other, at(stranger), true],
       [stranger, vault, false],
     ]);
-    const namespaces = Object.entries(environment.namespaces);
+    const namespaces = Object.keys(environment.namespaces);
+    const clients = cluster.stacks
+      .flatMap((stack) => stack.resources('kubernetes_namespace_v1'))
+      .flatMap(({ config }) => blocks(config['metadata']))
+      .filter(({ labels }) => blocks(labels)[0]?.['vault-client'])
+      .map(({ name }) => name);
     for (let start = 0; start < namespaces.length; start += BATCH) {
-      const tried = namespaces.slice(start, start + BATCH).map(async ([name, settings]) => {
+      const tried = namespaces.slice(start, start + BATCH).map(async (name) => {
         const pod = await cluster.startPod(name, 'connections');
         const found = await unexpected(kubectl, [
           [pod, dns, true],
-          [pod, vault, settings.vault],
+          [pod, vault, clients.includes(name)],
           [pod, metadataService, false],
           [pod, at(stranger), false],
           [stranger, at(pod), false],

@@ -156,7 +156,10 @@ export class KvSecret<Fields extends KvFields = KvFields> extends Construct {
    * Copies the values into a Kubernetes Secret for the pods of `workload`, and keeps it up to date. Grants `data/` read, because the copy is
    * made with the login of the workload.
    */
-  deliver(workload: Workload, props: DeliveryProps<keyof Fields & string, 'operator' | 'agent' | SecretStore>): void {
+  deliver(
+    workload: Workload,
+    props: DeliveryProps<keyof Fields & string, 'operator' | 'agent' | 'csi' | SecretStore>,
+  ): void {
     this.grantRead(workload);
     new Delivery(workload, this.source, props);
   }

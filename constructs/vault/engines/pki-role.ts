@@ -3,7 +3,7 @@ import { PkiSecretBackendRole } from '@cdktf/provider-vault/lib/pki-secret-backe
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { CertificateSigner } from '../../delivery/cert-manager';
-import { type Deliverer, Delivery, type DeliveryProps } from '../../delivery/delivery';
+import { Delivery, type DeliveryProps } from '../../delivery/delivery';
 import { text } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
 import { newName } from '../arguments';
@@ -143,7 +143,10 @@ export class PkiRole extends Construct {
    * Keeps a certificate for all `names` of the role in a Kubernetes Secret, as `tls.crt` and `tls.key`, for the pods of `workload`. It is
    * replaced when a third of its lifetime is left. Grants access to certificates, because they are issued with the login of the workload.
    */
-  deliver(workload: Workload, props: Omit<DeliveryProps<never, Deliverer>, 'fields'>): void {
+  deliver(
+    workload: Workload,
+    props: Omit<DeliveryProps<never, 'operator' | 'agent' | 'cert-manager'>, 'env' | 'fields'>,
+  ): void {
     const { names, ttl, key = 'ec-256' } = this.props;
     if (!names) throw new Error(`${this.node.path}: names: is missing. A certificate for a Secret needs at least one.`);
     const fields = ['certificate', 'private_key', 'ca_chain'];

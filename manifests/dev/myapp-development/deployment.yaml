@@ -42,7 +42,7 @@ spec:
                 seconds: 5
           resources:
             requests:
-              cpu: 100m
+              cpu: 25m
               memory: 256Mi
             limits:
               memory: 256Mi

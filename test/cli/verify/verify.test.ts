@@ -7,7 +7,7 @@ import { parseEnvironment } from '../../../environments/environment';
 
 // test/e2e/platform runs the command in a real cluster. These are the cases that it does not have.
 const cluster = (kubectl: Partial<Record<keyof Kubectl, unknown>>, settings = {}) =>
-  new TestCluster({ run: async () => '', ...kubectl } as Kubectl, parseEnvironment({ ...dev, ...settings }));
+  new TestCluster({ run: async () => '', ...kubectl } as Kubectl, parseEnvironment({ ...dev, ...settings }), []);
 
 test('a cluster that refuses every pod does not pass', async () => {
   const create = async (_: object, dryRun?: string) => {

@@ -8,6 +8,7 @@ import { Logins } from '../region/logins';
 import { untilHealthy } from '../region/nodes';
 import type { RegionRun } from '../region/region-run';
 import type { Results } from '../results';
+import { until } from '../until';
 import { velero } from './backups';
 import type { Monitoring } from './monitoring';
 
@@ -15,7 +16,7 @@ export function healthy(results: Results, monitoring: Monitoring): ListrTask[] {
   return [
     results.check('the heartbeat reaches its receiver', () => monitoring.raises(['Watchdog'])),
     results.check('on a healthy platform, Prometheus reads all targets, and all alerts are silent', async () => {
-      await monitoring.until(async () => {
+      await until(async () => {
         const active = (await monitoring.active()).join(', ');
         return active === 'Watchdog' || `active: ${active}`;
       });
@@ -59,7 +60,7 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
       const raised = await monitoring.raises(['GatekeeperDown', 'GatekeeperViolations'], async () => {
         await run.kubectl('create', 'service', 'clusterip', 'capturing', '-n', 'staging', '--tcp=80');
         await gatekeeper('controller-manager', 0);
-        await monitoring.until(() =>
+        await until(() =>
           patch('staging', 'service/capturing', { spec: { externalIPs: ['203.0.113.7'] } }).then(() => true),
         );
       });

@@ -8,11 +8,11 @@ const [WIDTH, HEIGHT, PER_ROW] = [300, 130, 4];
 const colours = ['#1f77b4', '#ff7f0e', '#2ca02c', '#9467bd'];
 
 /** Sends the queries of all panels to Prometheus, and draws their answers. @throws Error if one has no data. */
-export async function dashboards(monitoring: Monitoring): Promise<string> {
+export async function dashboards(monitoring: Monitoring, file: string, titles = /./): Promise<string> {
   const all: readonly ReturnType<typeof grafanaDashboard>[] = monitoring.deployed.dashboards;
   const [start, end] = [monitoring.started, Date.now() / 1000];
   const [pictures, empty]: [string[], string[]] = [[], []];
-  for (const dashboard of all) {
+  for (const dashboard of all.filter(({ title }) => titles.test(title))) {
     for (const { title, targets } of dashboard.panels) {
       const lines: Point[][] = [];
       for (const { expr: query } of targets) {
@@ -31,9 +31,9 @@ export async function dashboards(monitoring: Monitoring): Promise<string> {
   }
   const size = `width="${PER_ROW * WIDTH}" height="${Math.ceil(pictures.length / PER_ROW) * HEIGHT}"`;
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="sans-serif" font-size="10">${pictures.join('')}</svg>`;
-  writeFileSync(join(runFolder, 'dashboards.svg'), svg);
+  writeFileSync(join(runFolder, `${file}.svg`), svg);
   if (empty.length > 0) throw new Error(empty.join('\n'));
-  return `${pictures.length} panels, drawn in .strongroom/run/dashboards.svg`;
+  return `${pictures.length} panels, drawn in .strongroom/run/${file}.svg`;
 }
 
 interface Point {

@@ -1,13 +1,13 @@
-import { execFile } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { text } from 'node:stream/consumers';
-import { promisify } from 'node:util';
 import { poll } from '../../../cli/poll';
 import { severities } from '../../../constructs/monitoring/alert';
 import { issue } from '../../../local/region/authority';
 import { listen } from '../../../local/region/listen';
-import { inNetworkOf, setAddress } from '../../../local/region/network';
+import { setAddress } from '../../../local/region/network';
 import { deployedMonitoring } from '../../monitoring/deployed';
 import type { RegionRun } from '../region/region-run';
+import { until } from '../until';
 
 /** Address of the server that stands in for Slack. */
 const slack = '203.0.113.30';
@@ -29,9 +29,15 @@ export class Monitoring {
     return deployedMonitoring(this.run.stack('monitoring'));
   }
 
-  /** Starts the receiver, and gives Alertmanager its webhooks as docs/monitoring.md says, as soon as its namespace exists. */
-  async receive(): Promise<void> {
+  /** Gives Alertmanager its webhooks by hand, as soon as its namespace exists. */
+  async createReceivers(): Promise<void> {
     await poll(async () => this.run.kubectl('get', 'namespace', 'monitoring').then(() => ({})), 1800, 5);
+    const webhooks = Object.entries(await this.receive()).map(([key, url]) => `--from-literal=${key}=${url}`);
+    await this.run.kubectl('create', 'secret', 'generic', 'alert-receivers', '-n', 'monitoring', ...webhooks);
+  }
+
+  /** Starts the receiver. @returns the contents of the Secret `alert-receivers` */
+  async receive(): Promise<Readonly<Record<string, string>>> {
     setAddress(slack, 'add');
     const { server, url } = await listen({ address: slack, tls: issue('slack', [slack]) });
     server.on('request', async (request, response) => {
@@ -39,29 +45,23 @@ export class Monitoring {
       this.messages.push(`${channel} ${attachments[0].title}`);
       response.end('ok');
     });
-    const webhooks = severities.map((channel) => `--from-literal=slack-${channel}=${url}`);
-    await this.run.kubectl('create', 'secret', 'generic', 'alert-receivers', '-n', 'monitoring', ...webhooks);
+    return Object.fromEntries(severities.map((channel) => [`slack-${channel}`, `${url}/${randomUUID()}`]));
   }
 
   /** Shortens `for:` in the deployed rules. Nothing else changes. */
   async shortenWaits(): Promise<void> {
     const rules = await this.run.kubectl('get', 'prometheusrules', '--all-namespaces', '--output=json');
     await this.run.region.kubectl(['replace', '-f', '-'], rules.replace(/"for": "\w+"/g, '"for": "30s"'));
-    await this.until(
+    await until(
       async () =>
         !/"duration":(?!0,|30,)/.test(JSON.stringify(await this.ask('rules'))) || 'the rules are not reloaded',
     );
   }
 
-  /** Calls the API of Prometheus from its node. Network policies allow that. */
+  /** Calls the API of Prometheus. */
   async ask(path: string, parameters: Readonly<Record<string, string>> = {}) {
-    const place = '--output=jsonpath={.spec.nodeName} {.status.podIP}';
-    const [node = '', address] = (
-      await this.run.kubectl('get', 'pod/prometheus-monitoring-0', '-n', 'monitoring', place)
-    ).split(' ');
-    const url = `http://${address}:9090/api/v1/${path}?${new URLSearchParams(parameters)}`;
-    const [program, ...args] = inNetworkOf(node, ['curl', '--silent', '--show-error', '--max-time', '30', url]);
-    const { data, error } = JSON.parse((await promisify(execFile)(program, args, { maxBuffer: 2 ** 26 })).stdout);
+    const url = `http://pod:9090/api/v1/${path}?${new URLSearchParams(parameters)}`;
+    const { data, error } = JSON.parse(await this.run.callPod('monitoring', 'prometheus', url));
     if (error) throw new Error(error);
     return data;
   }
@@ -83,17 +83,11 @@ export class Monitoring {
       const { severity } = rules.find(({ alert }) => alert === name)!.labels;
       return this.messages.findLast((one) => one.includes(` ${name} `)) === `#${severity} FIRING ${name} (${severity})`;
     };
-    await this.until(async () => {
+    await until(async () => {
       const active = await this.active();
       const missing = names.filter((name) => !active.includes(name) || !arrived(name));
       return missing.length === 0 || `${missing} did not arrive. Active: ${active}`;
     });
     return names.join(', ');
-  }
-
-  /** @throws Error with the last reason after ten minutes. */
-  async until(check: () => Promise<true | string>): Promise<void> {
-    const outcome = await poll(() => check().then((answer) => (answer === true ? {} : answer)), 600, 10);
-    if (typeof outcome === 'string') throw new Error(outcome);
   }
 }

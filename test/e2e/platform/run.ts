@@ -16,7 +16,7 @@ runProgram(() =>
   deployAndCheck('platform', (run, results) => {
     const monitoring = new Monitoring(run);
     // During the deployment. Otherwise, the first deliveries would fail, and raise an alert.
-    monitoring.receive().catch(({ message }) => results.failures.push(message));
+    monitoring.createReceivers().catch(({ message }) => results.failures.push(message));
     return [
       results.phase('Plan again', () => planAgain(run, results, new Logins(run)), 2),
       results.phase('Healthy', () => healthy(results, monitoring)),
@@ -28,7 +28,7 @@ runProgram(() =>
       results.phase('Backups', () => backups(run, results)),
       results.phase('Compliance', () => compliance(run, results)),
       results.phase('Alerts', () => problems(run, results, monitoring)),
-      results.check('every query of the dashboards has data in Prometheus', () => dashboards(monitoring)),
+      results.check('every query of the dashboards has data in Prometheus', () => dashboards(monitoring, 'dashboards')),
     ];
   }),
 );

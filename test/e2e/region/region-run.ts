@@ -1,10 +1,13 @@
+import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { Terraform } from '../../../cli/clients/terraform';
 import type { VaultClient } from '../../../cli/clients/vault';
 import type { TenantDatabases } from '../../../local/databases/tenant-databases';
 import { Deployment } from '../../../local/deployment';
 import { regionFolder } from '../../../local/region/namespaces';
+import { inNetworkOf } from '../../../local/region/network';
 import type { Region } from '../../../local/region/region';
 import { platform } from '../../../stacks/names';
 import { environmentNamed, synthesize } from '../../../synth/synthesize';
@@ -51,6 +54,24 @@ export class RegionRun extends VaultRun {
   /** Runs kubectl as an administrator. @returns its output @throws Error with its error output */
   kubectl(...args: readonly string[]): Promise<string> {
     return this.region.kubectl(args);
+  }
+
+  /** Calls a pod of a program with curl, from its node. Network policies allow that. @param url With the host `pod`. */
+  async callPod(namespace: string, name: string, url: string, ...options: readonly string[]): Promise<string> {
+    const place = '--output=jsonpath={.items[0].spec.nodeName} {.items[0].status.podIP}';
+    const [node = '', address = ''] = (
+      await this.kubectl('get', 'pods', '-n', namespace, '-l', `app.kubernetes.io/name=${name}`, place)
+    ).split(' ');
+    const [program, ...args] = inNetworkOf(node, [
+      'curl',
+      '--silent',
+      '--show-error',
+      '--max-time',
+      '30',
+      ...options,
+      url.replace('pod', address),
+    ]);
+    return (await promisify(execFile)(program, args, { maxBuffer: 2 ** 26 })).stdout;
   }
 
   /** Returns the name of the pod that leads, or of another one. */

@@ -7,10 +7,8 @@ import type { Results } from '../results';
 import { secretOperations } from '../secret-operations';
 import { clusterAccess } from './cluster-access';
 import { databases } from './databases';
-import { delivery } from './delivery';
 import { disasterRecovery } from './disaster-recovery';
 import { ecommerce } from './ecommerce';
-import { copiedSecrets } from './external-secrets';
 import { gitops } from './gitops';
 import { kgc } from './kgc';
 import { Logins } from './logins';
@@ -49,11 +47,9 @@ function checks(run: RegionRun, results: Results): ListrTask[] {
       ...kgc(run, results, logins),
       ...ecommerce(run, results, logins),
       ...gitops(results, logins),
-      ...copiedSecrets(run, results),
       ...smartDairy(run, results, logins),
       ...smartDairyKeys(run, results, logins),
       ...trial(run, results),
-      ...delivery(run, results),
       auditSoFar(run, results),
     ]),
     results.phase('Pods', () => [

@@ -38,7 +38,7 @@ function ofDeployment({ databases, deployment, region }: RegionRun): readonly st
 }
 
 /** Reads all values that somebody has entered, or Vault has generated. */
-async function valuesInVault(run: RegionRun): Promise<readonly string[]> {
+export async function valuesInVault(run: RegionRun): Promise<readonly string[]> {
   const vault = await run.connect(run.root.token);
   const found: string[] = [];
   for (const secret of declaredSecrets(run.stacks)) {

@@ -5,8 +5,8 @@ import type { Labels } from './allowed-connections';
 /** Labels that the admission rules require of a namespace. */
 export const requiredLabels = { owner: 'e2e', 'pod-security.kubernetes.io/enforce': 'baseline' };
 
-/** Specification of a pod with a shell, in the image of Vault. It passes all admission rules. */
-function shellPod(script: string) {
+/** Specification of a pod with a shell. It passes all admission rules. */
+function shellPod(script: string, image = `${images.vault.repository}:${images.vault.tag}`) {
   return {
     terminationGracePeriodSeconds: 0,
     securityContext: {
@@ -18,7 +18,7 @@ function shellPod(script: string) {
     containers: [
       {
         name: 'vault',
-        image: `${images.vault.repository}:${images.vault.tag}`,
+        image,
         command: ['sh', '-c', script],
         securityContext: {
           allowPrivilegeEscalation: false,
@@ -46,14 +46,16 @@ export interface ShellPod {
   readonly labels: Labels;
   /** Script that the pod runs. @default - it waits */
   readonly script?: string;
+  /** @default - that of Vault */
+  readonly image?: string;
 }
 
 /** Starts a pod. @returns its address */
 export async function startShellPod(
   region: Region,
-  { name, namespace, labels, script = 'sleep infinity' }: ShellPod,
+  { name, namespace, labels, image, script = 'sleep infinity' }: ShellPod,
 ): Promise<string> {
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, labels }, spec: shellPod(script) };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, labels }, spec: shellPod(script, image) };
   await region.kubectl(['apply', '-f', '-'], JSON.stringify(pod));
   const inNamespace = ['--namespace', namespace, `pod/${name}`];
   await region.kubectl(['wait', ...inNamespace, '--for=condition=Ready', '--timeout=5m']);

@@ -1,0 +1,57 @@
+import type { IConstruct } from 'constructs';
+import { csiDriver } from '../constructs/delivery/csi';
+import { Delivery } from '../constructs/delivery/delivery';
+import { Deployment } from '../constructs/delivery/deployment';
+import { SecretStore } from '../constructs/delivery/external-secrets';
+import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
+import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
+import { argoCd } from '../constructs/platform/argo-cd';
+import type { Workload } from '../constructs/vault/workload';
+import type { Environment } from '../environments/environment';
+
+/** Programs that bring secrets and applications into the cluster, by namespace, with the port of their metrics. */
+export const operatorPorts = {
+  [vaultSecretsOperator.namespace]: 8080,
+  [externalSecrets]: 8080,
+  [csiDriver]: 8095,
+  'cert-manager': 9402,
+  [argoCd]: 8082,
+} as const;
+export type Operator = keyof typeof operatorPorts;
+
+/**
+ * What the deliveries of tenants need from the platform. An environment has only the operators that it uses.
+ *
+ * @param ofTenants All constructs of its tenants.
+ * @throws Error for a workload in a namespace that the environment does not have.
+ */
+export function needsOfDeliveries(given: Environment, ofTenants: readonly IConstruct[]) {
+  // Without Argo CD, its applications do not exist.
+  const exists = (workload: Workload) => given.gitops || !workload.argoApplication;
+  const inPods = ofTenants
+    .filter((one) => one instanceof Delivery || one instanceof Deployment)
+    .filter(({ workload }) => exists(workload));
+  const namespaces = { ...given.namespaces };
+  for (const one of inPods) {
+    const { namespace } = one.workload;
+    if (!Object.hasOwn(namespaces, namespace)) {
+      throw new Error(
+        `${one.node.path}: '${namespace}' is not a namespace of this environment. Add it to namespaces in environments/${given.name}.ts.`,
+      );
+    }
+    const callsVault = one instanceof Delivery ? one.by === 'agent' : one.callsVault;
+    if (callsVault) namespaces[namespace] = { ...namespaces[namespace]!, vault: true };
+  }
+  const stores = ofTenants.filter((one) => one instanceof SecretStore).filter(({ login }) => exists(login));
+  const uses = (way: Delivery['by']) => inPods.some((one) => one instanceof Delivery && one.by === way);
+  const used: Readonly<Record<Operator, boolean>> = {
+    [vaultSecretsOperator.namespace]: uses('operator'),
+    [externalSecrets]: stores.length > 0 || given.gitops !== false,
+    [csiDriver]: uses('csi'),
+    'cert-manager': uses('cert-manager'),
+    [argoCd]: given.gitops !== false,
+  };
+  const nodeAgentNamespaces = [...new Set([...given.cluster.nodeAgentNamespaces, ...(uses('csi') ? [csiDriver] : [])])];
+  const environment: Environment = { ...given, namespaces, cluster: { ...given.cluster, nodeAgentNamespaces } };
+  return { environment, stores, operators: (Object.keys(used) as Operator[]).filter((one) => used[one]) };
+}
