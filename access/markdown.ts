@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Copy } from './copies';
 import type { Login } from './logins';
 import type { AccessReport, PrincipalReport } from './report';
 

@@ -3,6 +3,7 @@ import { imageName, locateImage } from '../constructs/platform/image';
 import { loadEnvironments } from '../environments';
 import { charts as allCharts } from '../environments/versions';
 import { settings } from '../guardrails/rules/helm-values';
+import { customResources } from '../synth/custom-resources';
 import { synthesizeOne } from '../synth/synthesize';
 import type { SynthesizedElement, SynthesizedStack } from '../synth/synthesized-stack';
 
@@ -26,6 +27,12 @@ export function charts(name: string): void {
   }
 }
 
+/** Prints the Kubernetes objects of all tenants, for kubectl. */
+export function objects(name: string): void {
+  const items = customResources(synthesizeOne(name).stacks.filter(({ part }) => part.startsWith('tenant-')));
+  console.log(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 2));
+}
+
 /** Names of the container images in stacks, without the mirror in front. */
 export function imagesOf(stacks: readonly SynthesizedStack[], mirror?: string): readonly string[] {
   const found = stacks.flatMap((stack) => stack.allResources()).flatMap(imagesIn);
@@ -39,7 +46,7 @@ function imagesIn(element: SynthesizedElement): readonly string[] {
   return found.flatMap(({ path, name, value }) => {
     if (name === 'image') return String(value);
     // Charts have the values image.repository and image.tag.
-    if (!path.endsWith('image.repository')) return [];
+    if (!/image\.repository$/i.test(path)) return [];
     if (found.some((one) => one.path === `${path.split('.')[0]}.enabled` && one.value === false)) return [];
     const beside = (setting: string) => found.find((one) => one.path === path.replace(/repository$/, setting))?.value;
     const repository = [beside('registry'), value].filter(Boolean).join('/');
@@ -52,7 +59,8 @@ export function chartsOf(stacks: readonly SynthesizedStack[]) {
   const installed = stacks
     .flatMap((stack) => stack.resources('helm_release'))
     .map(({ config }) => basename(String(config['chart'])));
-  return Object.values(allCharts).filter(
+  // The chart of Vault is there twice, with other images.
+  return [...new Map(Object.values(allCharts).map((chart) => [chart.name, chart])).values()].filter(
     ({ name, version }) => installed.includes(name) || installed.includes(`${name}-${version}.tgz`),
   );
 }

@@ -62,10 +62,13 @@ export function commandLine(): Command {
     .option('--yes', 'do not ask for confirmation if another environment has the same account or holders')
     .action(async (name, options) => (await import('./env-new')).createEnvironment(name, options));
 
-  const list = program.command('list').description('list images, charts and environments');
+  const list = program.command('list').description('list images, charts, objects and environments');
   command(list, 'images', 'list the container images that an environment deploys', 'list images prod')
     .argument(...environment)
     .action(async (name) => (await import('./list')).images(name));
+  command(list, 'objects', 'print the Kubernetes objects of the tenants, for kubectl', 'list objects dr')
+    .argument(...environment)
+    .action(async (name) => (await import('./list')).objects(name));
   command(
     list,
     'charts',

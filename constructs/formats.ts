@@ -96,6 +96,11 @@ export const hostname = text(
   'a host name. Write it as vault.example.org, without https:// and without a port.',
 );
 
+export const dnsLabel = text(
+  new RegExp(`^(?=[a-z])${LABEL}$`),
+  'a name for a Service or volume. Use 1 to 63 lower-case letters, digits or -, and begin with a letter.',
+);
+
 export const namespace = text(
   new RegExp(`^${LABEL}$`),
   'the name of a Kubernetes namespace. Use 1 to 63 lower-case letters, digits or -, with a letter or digit at both ends.',

@@ -1,12 +1,13 @@
 """Reads secrets directly from Vault. It needs only Python.
 
-    vault = Vault("https://vault-active.vault.svc:8200", role="parcels-tracker")
+    vault = Vault(os.environ["VAULT_ADDR"], os.environ["VAULT_ROLE"], os.environ["VAULT_AUTH_MOUNT"])
     api_key = vault.read("parcels/data/carriers")["data"]["api_key"]
     user = vault.read("parcels-db/creds/tracker")  # username and password
 
 Call read whenever you need a value, such as for each new connection. It asks Vault only when its copy is old.
 """
 
+import http.client
 import json
 import ssl
 import threading
@@ -21,8 +22,8 @@ class Vault:
     CACHED_SECONDS = 300
     RETRY_SECONDS = 10
 
-    def __init__(self, address, role, login="auth/kubernetes/login", folder="/run/vault"):
-        self.address, self.role, self.login, self.folder = address, role, login, folder
+    def __init__(self, address, role, mount="kubernetes", folder="/run/vault"):
+        self.address, self.role, self.login, self.folder = address, role, f"auth/{mount}/login", folder
         self.tls = ssl.create_default_context(cafile=f"{folder}/ca.crt")
         self.lock = threading.Lock()
         self.token, self.token_ends, self.renew_at = None, 0, 0
@@ -30,18 +31,22 @@ class Vault:
 
     def read(self, path):
         """Returns the data of a secret."""
-        with self.lock:
+        data, refresh_at, ends = self.copies.get(path, (None, 0, 0))
+        # With a valid copy, nobody waits for the request of another thread.
+        if time.monotonic() < refresh_at or not self.lock.acquire(blocking=time.monotonic() >= ends):
+            return data
+        try:
             data, refresh_at, ends = self.copies.get(path, (None, 0, 0))
-            if time.monotonic() < refresh_at:
-                return data
-            try:
-                return self._fetch(path)
-            except OSError as error:
-                refused = isinstance(error, urllib.error.HTTPError) and error.code < 500
-                if refused or time.monotonic() >= ends:
-                    raise
-                self.copies[path] = (data, time.monotonic() + self.RETRY_SECONDS, ends)
-                return data
+            return data if time.monotonic() < refresh_at else self._fetch(path)
+        except (OSError, http.client.HTTPException) as error:
+            refused = isinstance(error, urllib.error.HTTPError) and error.code in (400, 403, 404)
+            if refused or time.monotonic() >= ends:
+                self.copies.pop(path, None)
+                raise
+            self.copies[path] = (data, min(ends, time.monotonic() + self.RETRY_SECONDS), ends)
+            return data
+        finally:
+            self.lock.release()
 
     def _fetch(self, path):
         self._keep_token()
@@ -54,7 +59,8 @@ class Vault:
             self._log_in()
             answer = self._request("GET", path)
         now = time.monotonic()
-        copy = (answer["data"], now + self.CACHED_SECONDS, float("inf"))
+        # The password of a static user changes after its ttl.
+        copy = (answer["data"], now + min(self.CACHED_SECONDS, answer["data"].get("ttl", self.CACHED_SECONDS)), float("inf"))
         if answer["lease_duration"]:
             # A user of a database ends with its lease, or with the token that created it.
             seconds = min(answer["lease_duration"], self.token_ends - now)

@@ -16,6 +16,7 @@ import { MonitoringStack } from './monitoring-stack';
 import { autoscaledGroups } from './names';
 import { platformNamespaces } from './namespaces';
 import { NetworkStack } from './network-stack';
+import { misplacedObjects } from './object-owners';
 import { OperationsStack } from './operations-stack';
 import { PlatformStack } from './platform-stack';
 import { SealStack } from './seal-stack';
@@ -65,7 +66,9 @@ export function addStacks(app: App, given: Environment): void {
   const vault = new VaultStack(app, environment, operators.includes(vaultSecretsOperator.namespace));
   vault.addDependency(vaultServer);
   for (const stack of tenantStacks) stack.addDependency(vault);
-  vault.node.addValidation({ validate: () => namesTakenTwice([vault, ...tenantStacks]) });
+  vault.node.addValidation({
+    validate: () => [...namesTakenTwice([vault, ...tenantStacks]), ...misplacedObjects(environment, ofTenants)],
+  });
   const { backup, compliance, runtimeSecurity } = environment;
   if (backup || compliance || runtimeSecurity || autoscaledGroups(environment).length > 0) {
     new OperationsStack(app, environment, {

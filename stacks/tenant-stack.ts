@@ -20,7 +20,7 @@ export class TenantStack extends EnvironmentStack {
     vaultProvider(this, environment);
     const { name: environmentName, production, stages, account, region, databases, issuers, gitops } = environment;
     const { monitoring, namespaces } = environment;
-    new Tenant(this, {
+    const tenant = new Tenant(this, {
       environment: environmentName,
       production,
       stages,
@@ -36,6 +36,8 @@ export class TenantStack extends EnvironmentStack {
       ...(monitoring && { alertReceivers: receiverKeys(monitoring.routes) }),
       ...(gitops && { repository: gitops.repository }),
     });
+    // After a request for a role or CA that does not exist yet, cert-manager waits an hour.
+    this.node.tryFindChild('deliveries')?.node.addDependency(tenant);
     // Without Argo CD, nothing would apply its applications.
     if (!gitops) {
       for (const one of this.node.children) if (one instanceof ArgoApplication) this.node.tryRemoveChild(one.node.id);

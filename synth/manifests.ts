@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
 import { argoCd, syncPolicy, thisCluster } from '../constructs/platform/argo-cd';
-import type { CustomResource, KubernetesObject } from '../constructs/platform/custom-resources';
+import type { KubernetesObject } from '../constructs/platform/custom-resources';
 import { application } from '../constructs/platform/kinds/application';
 import type { Environment } from '../environments/environment';
 import { type ArgoObjects, argoApplications } from './custom-resources';
@@ -32,7 +32,7 @@ export function manifestsOf(
       if (files[`${folder}.yaml`]) {
         throw new Error(`${environment} has two applications '${one.argoApplication}'. Rename one of them.`);
       }
-      files[`${folder}.yaml`] = header + textOf(applicationOf(one, gitops.repository, folder).object);
+      files[`${folder}.yaml`] = header + textOf(applicationOf(one, gitops.repository, folder));
       for (const object of one.resources) {
         const file = `${folder}/${object.kind.toLowerCase()}.yaml`;
         files[file] = `${files[file] ? `${files[file]}---\n` : header}${textOf(inWave(object))}`;
@@ -42,18 +42,16 @@ export function manifestsOf(
   return files;
 }
 
-function applicationOf(
-  { argoApplication: name, namespace }: ArgoObjects,
-  repoURL: string,
-  path: string,
-): CustomResource {
-  return application(name, {
+function applicationOf({ argoApplication: name, namespace }: ArgoObjects, repoURL: string, path: string): object {
+  const { object } = application(name, {
     // The project limits what the application can change.
     project: namespace,
     source: { repoURL, path, targetRevision: 'HEAD' },
     destination: { server: thisCluster, namespace },
     syncPolicy,
   }).in(argoCd);
+  // Without it, the objects of a removed application would stay.
+  return { ...object, metadata: { ...object.metadata, finalizers: ['resources-finalizer.argocd.argoproj.io'] } };
 }
 
 function inWave(object: KubernetesObject): KubernetesObject {

@@ -3,6 +3,7 @@ import { waves } from '../../synth/waves';
 import { type ChangedResource, changedResources } from './changed-resource';
 import { consequencesOf } from './consequences';
 import { plannedAccess } from './planned-access';
+import { plannedDeliveries } from './planned-deliveries';
 import { isNew, type PlannedStack } from './planned-stack';
 
 /** A fact that needs the decision of a person, with all environments that share it. */
@@ -79,6 +80,12 @@ export function review(
   }));
   const inAccess = (kind: 'gains' | 'escalations' | 'losses') =>
     access.flatMap(({ name, change }) => (change?.[kind] ?? []).map(({ who, access }) => [name, who, access] as const));
+  const deliveries = all.map((stack) => ({
+    name: stack.environment.name,
+    ...plannedDeliveries(stack, plans.get(stack.name)),
+  }));
+  const inDeliveries = (kind: 'gains' | 'losses') =>
+    deliveries.flatMap((one) => one[kind].map((fact) => [one.name, ...fact] as const));
   const newStacks = reviewed.flatMap(({ environment, part, changes, isNew }) => {
     const count = changes.filter(permissionOf).length;
     return isNew && count > 0 ? [[environment, part, `is new, with ${count} roles, policies and rules`] as const] : [];
@@ -95,7 +102,7 @@ export function review(
     );
   return {
     environments,
-    gains: facts(inAccess('gains')),
+    gains: facts([...inAccess('gains'), ...inDeliveries('gains')]),
     escalations: facts(inAccess('escalations')),
     lostAccess: facts([
       ...access.flatMap(({ name, change }) => (change?.gone ?? []).map((who) => [name, who, 'all'] as const)),
@@ -107,6 +114,7 @@ export function review(
           [environment.name, part, 'is no longer in the program, and continues to exist'] as const,
       ),
       ...inResources(lossOf),
+      ...inDeliveries('losses'),
     ]),
     permissions: facts([...newStacks, ...inResources(permissionOf, ({ isNew }) => !isNew)]),
     consequences: facts(

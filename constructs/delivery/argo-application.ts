@@ -1,4 +1,5 @@
 import { Lazy, TerraformLocal, TerraformStack } from 'cdktf';
+import { rootApplication } from '../platform/argo-cd';
 import { valuesText } from '../platform/chart-release';
 import { ResourceSet } from '../platform/custom-resources';
 import { newId } from '../props';
@@ -22,6 +23,10 @@ export class ArgoApplication extends ResourceSet {
 
   /** Returns the application that has the objects of a workload. */
   static of(workload: Workload, name: string): ArgoApplication {
+    if (name === rootApplication)
+      throw new Error(
+        `${workload.node.path}: argoApplication: '${name}' creates all other applications. Use another name.`,
+      );
     const stack = TerraformStack.of(workload);
     const id = `argo-application-${name}`;
     const existing = stack.node.tryFindChild(id);

@@ -2,7 +2,7 @@ import { TerraformStack } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { shown } from '../explain';
-import { kubernetesName, text } from '../formats';
+import { dnsLabel, text } from '../formats';
 import { type CustomResource, CustomResources } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 import { checkArgument } from '../vault/arguments';
@@ -68,7 +68,7 @@ export class Delivery extends Construct {
     props: DeliveryProps<string, Deliverer>,
   ) {
     checkArgument('Delivery', 'workload', instanceOf(Workload, 'a Workload'), workload);
-    super(workload, newId(workload, props?.as, kubernetesName, 'as'));
+    super(workload, newId(workload, props?.as, deliveryName, 'as'));
     checkProps(this, schemaFor(source, workload), props);
     if (source.kind === 'creds' && !('period' in workload.token)) {
       throw new Error(
@@ -82,6 +82,11 @@ export class Delivery extends Construct {
     this.by = props.by ?? 'operator';
     this.onChange = props.onChange;
     const { by } = this;
+    const login = by instanceof SecretStore ? by.login : workload;
+    if (!login.defaultPolicy && by !== 'cert-manager') {
+      login.allowOwnToken();
+      if (source.kind === 'creds') login.allow(this, 'sys/leases/renew', 'update');
+    }
     this.node.addValidation({ validate: () => this.withoutDeployment() });
     if (by === 'agent') return;
     if (by === 'csi') addResources(workload, providerClassOf(this));
@@ -119,6 +124,13 @@ export function addResources(workload: Workload, ...resources: readonly CustomRe
   release.node.addDependency(workload);
 }
 
+/** It is also the name of a Secret, a volume and a Role, beside those of the platform. */
+const deliveryName = dnsLabel.refine(
+  (name) => !/^(tmp|vault|vault-(agent|ca)(-.*)?|argocd|external-secrets-tokens)$/.test(name),
+  {
+    error: ({ input }) => `${shown(input)} is a name that the platform uses. Choose another one.`,
+  },
+);
 const variableName = text(/^[A-Za-z_]\w*$/, 'the name of an environment variable. Write it as API_KEY.');
 
 function schemaFor({ fields, kind, certificate }: Source, { argoApplication }: Workload) {
@@ -130,7 +142,7 @@ function schemaFor({ fields, kind, certificate }: Source, { argoApplication }: W
   const by = kind === 'kv' ? store : deliverers;
   return z
     .strictObject({
-      as: kubernetesName,
+      as: deliveryName,
       fields: listOf(z.enum(fields)).exactOptional(),
       env: z.record(variableName, z.enum(fields)).exactOptional(),
       by: by.exactOptional(),

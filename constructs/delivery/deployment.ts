@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { z } from 'zod';
-import { image, whole } from '../formats';
+import { dnsLabel, image, whole } from '../formats';
 import { defineKind } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 import { checkArgument } from '../vault/arguments';
@@ -86,8 +86,16 @@ export class Deployment extends Construct {
         byAgent() && !props.agentImage ? ['agentImage: is missing. The Vault Agent needs the image of Vault.'] : [],
     });
     const { deployment: name, namespace, serviceAccount: account } = workload;
+    checkArgument(workload.node.path, 'deployment', dnsLabel, name);
     const labels = { app: name };
     const selector = { matchLabels: labels };
+    const template = templateOf(workload, props, labels);
+    this.node.addValidation({
+      validate: () =>
+        template.spec.containers[0]!.env.map(({ name }) => name)
+          .filter((name, index, all) => all.indexOf(name) < index)
+          .map((name) => `env: ${name} is set twice. Rename one of them.`),
+    });
     addResources(
       workload,
       serviceAccount(account, {}).in(namespace),
@@ -96,7 +104,7 @@ export class Deployment extends Construct {
         selector,
         // A new pod replaces an old one only when it is ready.
         strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
-        template: templateOf(workload, props, labels),
+        template,
       }).in(namespace),
       service(name, { selector: labels, ports: [{ port: props.port }] }).in(namespace),
       disruptionBudget(name, { selector, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' }).in(namespace),

@@ -84,12 +84,14 @@ export function agentAnnotations({ login }: Workload, deliveries: readonly Deliv
         },
       ],
     },
-    template_config: { exit_on_retry_failure: true, static_secret_render_interval: '1m' },
+    template_config: { static_secret_render_interval: '1m' },
     template: Object.entries(filesOf(deliveries)).map(([destination, contents]) => ({
       contents,
       destination,
       perms: '0440',
       error_on_missing_key: true,
+      // The old file stays. If the agent ended, all pods would stop getting requests.
+      error_fatal: false,
     })),
   };
   return { [NAME]: JSON.stringify(config) };

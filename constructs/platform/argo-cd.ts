@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { list, namespace, notEmpty, url } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
 import { issuerUrl } from '../vault/formats';
+import { policy } from './admission-policy';
 import { bindRole } from './bind-role';
 import { type LocatedChart, locatedChart } from './chart';
 import { ChartRelease } from './chart-release';
@@ -19,7 +20,8 @@ export const thisCluster = 'https://kubernetes.default.svc';
 /** How Argo CD applies each application. */
 export const syncPolicy = {
   automated: { prune: true, selfHeal: true },
-  retry: { limit: 5, backoff: { duration: '5s', factor: 2, maxDuration: '3m' } },
+  // The role in Vault and the first value can come hours after the commit. After a limit, Argo CD would wait for the next commit.
+  retry: { limit: -1, refresh: true, backoff: { duration: '5s', factor: 2, maxDuration: '3m' } },
   syncOptions: ['ServerSideApply=true', 'PruneLast=true', 'CreateNamespace=false'],
 } as const;
 
@@ -32,6 +34,11 @@ const managed = [
   ['external-secrets.io', 'SecretStore', 'secretstores'],
   ['policy', 'PodDisruptionBudget', 'poddisruptionbudgets'],
 ] as const;
+
+export const managedKinds: readonly string[] = managed.map(([, kind]) => kind);
+
+/** The application that creates all others. */
+export const rootApplication = 'applications';
 
 /** What Argo CD reads besides, to tell whether a Deployment is healthy. */
 const watched = [
@@ -88,8 +95,9 @@ export class ArgoCd extends Construct {
       namespace: argoCd,
       resources: [
         ...namespaces.map((namespace) => projectFor(namespace, repository, managed)),
+        ...noDefaultProject,
         projectFor(argoCd, repository, [['argoproj.io', 'Application']]),
-        application('applications', {
+        application(rootApplication, {
           project: argoCd,
           source: { repoURL: repository, path, targetRevision: 'HEAD' },
           destination: { server: thisCluster, namespace: argoCd },
@@ -100,6 +108,28 @@ export class ArgoCd extends Construct {
     applications.node.addDependency(release);
   }
 }
+
+/** Argo CD itself creates the project `default`, which allows every repository. */
+const noDefaultProject = policy('argocd-projects', {
+  spec: {
+    matchConstraints: {
+      resourceRules: [
+        {
+          apiGroups: ['argoproj.io'],
+          apiVersions: ['*'],
+          operations: ['CREATE', 'UPDATE'],
+          resources: ['applications'],
+        },
+      ],
+    },
+    validations: [
+      {
+        expression: "!(object.spec.project in ['', 'default'])",
+        message: 'Use the project with the name of the namespace.',
+      },
+    ],
+  },
+});
 
 const reads = ['get', 'list', 'watch'];
 

@@ -17,7 +17,7 @@ export function vaultDashboard({
       // A node without metrics counts as sealed.
       {
         title: 'Vault sealed',
-        queries: { nodes: `${nodes} - (sum(vault_core_unsealed{${own}}) or vector(0))` },
+        queries: { nodes: `${nodes} - (sum(min by (pod) (vault_core_unsealed{${own}})) or vector(0))` },
         number: { most: 0 },
       },
       { title: 'Nodes that Vault can lose', queries: { nodes: leader('vault_autopilot_failure_tolerance') } },

@@ -40,6 +40,7 @@ export class Workload extends Principal {
   readonly deployment: string;
   readonly token: TokenLifetime;
   readonly auth: KubernetesAuth | undefined;
+  readonly defaultPolicy: boolean;
   readonly login: KubernetesLogin;
   readonly argoApplication: string | undefined;
 
@@ -53,6 +54,7 @@ export class Workload extends Principal {
     this.deployment = deployment;
     this.argoApplication = argoApplication;
     this.auth = props.auth;
+    this.defaultPolicy = props.defaultPolicy ?? true;
     this.token = props.token ?? {};
     this.login = new KubernetesLogin(this, { ...login, namespaces: [namespace], serviceAccounts: [serviceAccount] });
   }

@@ -4,6 +4,8 @@ kind: Application
 metadata:
   name: myapp-staging
   namespace: argocd
+  finalizers:
+    - resources-finalizer.argocd.argoproj.io
 spec:
   project: staging
   source:
@@ -18,7 +20,8 @@ spec:
       prune: true
       selfHeal: true
     retry:
-      limit: 5
+      limit: -1
+      refresh: true
       backoff:
         duration: 5s
         factor: 2

@@ -16,8 +16,9 @@ export class ChangedCheckout {
     readonly env: NodeJS.ProcessEnv = {},
   ) {
     this.checkout = join(folder, 'checkout');
-    // With --force, because Git remembers the copy of an interrupted run.
-    git('.', 'worktree', 'add', '--quiet', '--force', '--detach', this.checkout);
+    // Git remembers the copy of an interrupted run.
+    git('.', 'worktree', 'prune');
+    git('.', 'worktree', 'add', '--quiet', '--detach', this.checkout);
     const packages = join(this.checkout, 'node_modules');
     mkdirSync(join(packages, '.bin'), { recursive: true });
     symlinkSync('../../cli/bin.js', join(packages, '.bin/strongroom'));

@@ -11,6 +11,7 @@ import { Workload, type WorkloadProps } from '../../constructs/vault/workload';
 import { parseEnvironment } from '../../environments/environment';
 import { local } from '../../environments/local';
 import { needsOfDeliveries } from '../../stacks/deliveries';
+import { misplacedObjects } from '../../stacks/object-owners';
 import { synthesizeAll } from '../all-stacks';
 
 function shop(props: Partial<WorkloadProps> = {}) {
@@ -23,7 +24,7 @@ function shop(props: Partial<WorkloadProps> = {}) {
     keys.deliver(app, { as: 'keys', by: by === 'store' ? new SecretStore(app) : by, onChange: 'reloads-itself' });
     return needs();
   };
-  return { app, needs, deliver };
+  return { stack, app, needs, deliver };
 }
 const ways = ['operator', 'agent', 'csi', 'store'] as const;
 const program = { image: 'registry.example.org/shop:1.0', port: 8080 };
@@ -66,4 +67,32 @@ test('the access report has the deliveries of every way', () => {
     'sample-db': 'CSI driver: ecommerce-db/creds/ecommerce-readonly',
     smtp: 'External Secrets Operator: ecommerce/data/notification-service/config',
   });
+});
+
+test('a namespace has one tenant, and an object has one owner', () => {
+  const mistakes = (...tenants: readonly ReturnType<typeof shop>[]) =>
+    misplacedObjects(
+      shop().needs().environment,
+      tenants.flatMap(({ stack }) => stack.node.findAll()),
+    ).join();
+  const [first, second] = [shop(), shop({ serviceAccount: 'other' })];
+  for (const { app } of [first, second]) new Deployment(app, program);
+  expect(mistakes(first)).toBe('');
+  expect(mistakes(first, second)).toContain("both have the namespace 'shop'");
+  new Deployment(
+    new Workload(first.stack, 'git', {
+      namespace: 'shop',
+      serviceAccount: 'git',
+      deployment: 'app',
+      argoApplication: 'app',
+    }),
+    program,
+  );
+  expect(mistakes(first)).toContain("both have the Deployment 'shop/app'");
+});
+
+test('an operator can renew the token of a workload without the policy default', () => {
+  const { app, deliver } = shop({ defaultPolicy: false });
+  deliver('operator');
+  expect(app.grants.map(({ path }) => path)).toContain('auth/token/renew-self');
 });

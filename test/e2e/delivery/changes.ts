@@ -19,6 +19,7 @@ export function changes(apps: Applications, results: Results): ListrTask[] {
       'delivery: a restart of the operators restarts no application, and replaces no database user',
       restartOperators,
     ),
+    check('delivery: a version without a field stops no pod with an agent', withoutField),
     check('delivery: another way is one line, and no request fails', otherWays),
     check('delivery: while Vault is down, applications answer, and new pods start with their copies', stopVault),
     check('delivery: database users, passwords, tokens and a certificate are replaced, and no request fails', rotate),
@@ -31,6 +32,20 @@ async function newVersions(apps: Applications): Promise<string> {
   return apps.all
     .flatMap((app, index) => (seconds[index] === undefined ? [] : `${app} ${seconds[index]} s`))
     .join(', ');
+}
+
+async function withoutField(apps: Applications): Promise<undefined> {
+  const { run } = apps;
+  const path = 'smart-dairy/kv/data/apps/milk-tracker/prod/api-keys';
+  const { data, metadata } = await run.root.read(path);
+  const start = Date.now();
+  await run.root.write(path, { data: { ...data, email_provider: undefined }, options: { cas: metadata.version } });
+  try {
+    await apps.change(tracker);
+    equal(apps.seen(start, tracker, 'api-keys/email_provider').size, 1);
+  } finally {
+    await run.root.write(path, { data, options: { cas: metadata.version + 2 } });
+  }
 }
 
 async function restartOperators(apps: Applications): Promise<undefined> {
@@ -86,6 +101,11 @@ async function otherWays(apps: Applications): Promise<string> {
     const kinds = ways.flatMap(([, one]) => (one ? `${one}/smtp` : []));
     const found = await apps.run.kubectl('get', ...kinds, '-n', 'ecommerce', '--ignore-not-found', '--output=name');
     equal(found.replace(/\..*\n/g, ''), kind);
+    await until(
+      async () =>
+        (await apps.run.kubectl('get', 'secrets', '-n', 'ecommerce')).includes('smtp') === kind.endsWith('secret') ||
+        `the Secret does not fit ${way}`,
+    );
     await apps.received(app);
   }
   await apps.change(app);

@@ -1,4 +1,4 @@
-import { equal, ok } from 'node:assert/strict';
+import { equal, ok, rejects } from 'node:assert/strict';
 import { createHmac } from 'node:crypto';
 import type { ListrTask } from 'listr2';
 import { manifestsOf } from '../../../synth/manifests';
@@ -68,6 +68,38 @@ export function gitops(apps: Applications, results: Results): ListrTask[] {
         return undefined;
       },
     ),
+    results.check('GitOps: an application cannot leave its project, and a removed one leaves nothing', async () => {
+      apps.requireOperators();
+      await rejects(
+        run.kubectl(
+          'patch',
+          'application/myapp',
+          '-n',
+          'argocd',
+          '--type=merge',
+          '--patch={"spec":{"project":"default"}}',
+        ),
+        /Use the project/,
+      );
+      const { webhook_secret: secret } = (await run.root.read('secret/data/platform/argocd')).data;
+      push({ 'manifests/local/myapp-staging.yaml': '' });
+      await callWebhook(run, secret);
+      await until(
+        async () =>
+          !(await run.kubectl(
+            'get',
+            'deployment/myapp',
+            'secret/app-secrets',
+            '-n',
+            'staging',
+            '--ignore-not-found',
+          )) || 'its objects stay',
+      );
+      push(manifestsOf([run.environment], run.stacks));
+      await callWebhook(run, secret);
+      await apps.received('myapp.staging');
+      return undefined;
+    }),
     results.check('GitOps: nothing is copied from another stage, or with the store of the platform', async () => {
       apps.requireOperators();
       const spec = JSON.parse(await read(run, 'development', 'externalsecret/app-secrets', '.spec'));

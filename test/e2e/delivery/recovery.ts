@@ -64,6 +64,8 @@ export function recovery(apps: Applications, results: Results): ListrTask[] {
         await typeCommands(restore!, withoutToken, 'RESTORE\n');
         await untilHealthy(run);
         say('applications');
+        // As after a failover.
+        await typeCommands('npx strongroom list objects local | kubectl apply --dry-run=server -f -', withoutToken);
         await typeCommands(tenants!, { ...withoutToken, VAULT_TOKEN: await deployment.logInAs('ci-apply') });
         ok((await valuesInVault(run)).join() === before, 'Vault has other values');
         await apps.start();

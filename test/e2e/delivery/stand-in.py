@@ -83,7 +83,7 @@ class Answer(http.server.BaseHTTPRequestHandler):
 
 connections, lock = {}, threading.Lock()
 Vault.CACHED_SECONDS = 30
-vault = PATH and Vault(ENV["VAULT_ADDR"], ENV["VAULT_ROLE"], f"auth/{ENV['VAULT_AUTH_MOUNT']}/login")
+vault = PATH and Vault(ENV["VAULT_ADDR"], ENV["VAULT_ROLE"], ENV["VAULT_AUTH_MOUNT"])
 match sys.argv[1:]:
     case ["sql", statement]:
         execute(read(), statement, new_connection=True)

@@ -1,0 +1,51 @@
+import { TerraformStack } from 'cdktf';
+import type { IConstruct } from 'constructs';
+import { ArgoApplication } from '../constructs/delivery/argo-application';
+import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
+import { argoCd, managedKinds } from '../constructs/platform/argo-cd';
+import { ResourceSet } from '../constructs/platform/custom-resources';
+import type { Environment } from '../environments/environment';
+import { platform } from './names';
+
+/** Namespaces of the platform whose secrets one tenant delivers. */
+const withPlatformSecrets: readonly string[] = [externalSecrets, argoCd, platform.monitoringNamespace];
+
+/**
+ * Finds Kubernetes objects of tenants that have two owners, or are in the wrong place. A namespace belongs to one tenant, because its pods
+ * can mount all of its Secrets.
+ *
+ * @param ofTenants All constructs of the tenants.
+ * @returns A sentence for each mistake.
+ */
+export function misplacedObjects(
+  { name: environment, namespaces }: Environment,
+  ofTenants: readonly IConstruct[],
+): string[] {
+  const mistakes = new Set<string>();
+  const owners = new Map<string, IConstruct>();
+  const claim = (what: string, owner: IConstruct) => {
+    const first = owners.get(what) ?? owner;
+    owners.set(what, first);
+    if (first !== owner)
+      mistakes.add(`${first.node.path} and ${owner.node.path} both have the ${what}. Give each its own.`);
+  };
+  for (const set of ofTenants.filter((one) => one instanceof ResourceSet)) {
+    for (const { kind, metadata } of set.objects) {
+      const { name, namespace } = metadata;
+      claim(`${kind} '${namespace ? `${namespace}/` : ''}${name}'`, set);
+      if (set instanceof ArgoApplication && !managedKinds.includes(kind)) {
+        mistakes.add(
+          `${set.node.path}: Argo CD cannot create the ${kind} '${name}'. Give it a workload without argoApplication.`,
+        );
+      }
+      if (!namespace) continue;
+      claim(`namespace '${namespace}'`, TerraformStack.of(set));
+      if (!Object.hasOwn(namespaces, namespace) && !withPlatformSecrets.includes(namespace)) {
+        mistakes.add(
+          `${set.node.path}: '${namespace}' is not a namespace of this environment. Add it to namespaces in environments/${environment}.ts.`,
+        );
+      }
+    }
+  }
+  return [...mistakes];
+}
