@@ -39,7 +39,7 @@ export function agentContainer(deliveries: readonly Delivery[], image: string | 
         periodSeconds: 1,
         failureThreshold: 600,
       },
-      resources: { requests: { cpu: '10m', memory: '64Mi' }, limits: { memory: '128Mi' } },
+      resources: { requests: { cpu: '10m', memory: '96Mi' }, limits: { memory: '192Mi' } },
       securityContext,
       volumeMounts: [
         { name: NAME, mountPath: '/run/vault', readOnly: true },

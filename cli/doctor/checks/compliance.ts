@@ -21,7 +21,10 @@ export function asCaller({ id, why, run }: ComplianceCheck): Check {
     run: async ({ environment, stacks, variables, now }) => {
       const { vault } = await connect(stacks, variables);
       const read = (path: string) =>
-        vault.expect('GET', path).catch((error) => {
+        vault.expect('GET', path).catch(async (error) => {
+          // A standby does not forward the request for the server's configuration.
+          if (error instanceof VaultRefusal && error.status === 307)
+            return JSON.parse(String(await vault.transfer('GET', path)));
           if (!(error instanceof VaultRefusal && error.status === 404)) throw error;
         });
       return run(read, declaredIn(stacks) ?? withoutJob(environment), now);

@@ -151,7 +151,7 @@ const shortened = {
   'smart-dairy/db/static-roles/payment-service-static': { rotation_schedule: '*/4 * * * *' },
 };
 
-async function rotate(apps: Applications): Promise<undefined> {
+async function rotate(apps: Applications): Promise<string> {
   const { run } = apps;
   const restore = new Map<string, object>();
   for (const [path, change] of Object.entries(shortened)) {
@@ -171,9 +171,10 @@ async function rotate(apps: Applications): Promise<undefined> {
       "SELECT string_agg(oid::text, ',') FROM pg_roles WHERE rolvaliduntil < now() + '7 minutes';",
     );
     ok(shortLived || !run.environment.gitops, 'no user has a short lease');
-    await Promise.all([
+    const renewed = Date.now() + 20_000;
+    const [arrived] = await Promise.all([
+      apps.replaced(tracker, 'milk-tracker-tls/tls.key').then(() => Date.now() - 15_000),
       ...rotating.filter(([app]) => apps.all.includes(app)).map(([app, name]) => apps.replaced(app, name)),
-      apps.replaced(tracker, 'milk-tracker-tls/tls.key'),
       // cert-manager allows no lifetime below an hour. This is what `cmctl renew` does.
       sleep(20_000).then(() =>
         run.kubectl(
@@ -194,6 +195,7 @@ async function rotate(apps: Applications): Promise<undefined> {
             '0' || 'the old users still exist',
       ),
     ]);
+    return `certificate after ${Math.round((arrived - renewed) / 1000)} s`;
   } finally {
     for (const [path, role] of restore) await run.root.write(path, role);
   }

@@ -5,6 +5,7 @@ import { Logins } from '../region/logins';
 import { untilHealthy } from '../region/nodes';
 import type { RegionRun } from '../region/region-run';
 import type { Results } from '../results';
+import { until } from '../until';
 import { findings, requireAll } from './findings';
 
 /** The daily job and `strongroom doctor`, before and after changes by hand. */
@@ -17,6 +18,11 @@ export function compliance(run: RegionRun, results: Results): ListrTask[] {
     const state = () => inVault('get', job, '--output=jsonpath={.status.conditions[*].type}');
     await poll(async () => (/Complete|Failed/.test(await state()) ? {} : 'running'), 600, 2);
     requireAll(`${await state()}\n${await inVault('logs', job)}`, new RegExp(end), ...patterns);
+    // The port is forwarded to vault-0, and only the leader tells its TLS settings.
+    await until(async () => {
+      if ((await run.deployment.vault().health()).state === 'active') return true;
+      return run.root.expect('PUT', 'sys/step-down').then(() => 'vault-0 does not lead');
+    });
     const { token } = await new Logins(run).oidc('oidc', 'auditor');
     return requireAll(await findings(run, 'doctor', { VAULT_TOKEN: token }), ...patterns);
   };

@@ -19,7 +19,7 @@ export async function auditLogOf(run: RegionRun, { options }: AuditDevice): Prom
 /** `kubectl logs` has only the newest file, and the kubelet starts a new one every 10 MiB. */
 function containerLog(pod: string): string {
   const folders = readdirSync(join(regionFolder, 'nodes'))
-    .map((node) => join(regionFolder, 'nodes', node, 'logs'))
+    .map((node) => join(regionFolder, 'nodes', node, 'var/log/pods'))
     .filter(existsSync)
     .flatMap((logs) => readdirSync(logs).map((entry) => join(logs, entry, 'vault')))
     .filter((folder) => folder.includes(`/${platform.vaultNamespace}_${pod}_`));

@@ -20,6 +20,7 @@ import (
 	apiregistration "k8s.io/kube-aggregator/pkg/apis/apiregistration/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/cert-manager/cert-manager/internal/webhook"
 	certmanager "github.com/cert-manager/cert-manager/pkg/client/clientset/versioned/scheme"
@@ -47,6 +48,8 @@ import (
 	_ "github.com/cert-manager/cert-manager/pkg/issuer/selfsigned"
 	_ "github.com/cert-manager/cert-manager/pkg/issuer/vault"
 )
+
+const metricsAddress = ":9402"
 
 var (
 	components = map[string]func(context.Context) error{
@@ -98,6 +101,12 @@ func runControllers(ctx context.Context) error {
 	}
 	health := healthz.NewServer(20 * time.Second)
 	go health.Start(ctx, listener)
+	metrics, err := net.Listen("tcp", metricsAddress)
+	if err != nil {
+		return err
+	}
+	shared.Metrics.SetupCertificateCollector(shared.SharedInformerFactory.Certmanager().V1().Certificates().Lister())
+	go shared.Metrics.NewServer(metrics).Serve(metrics)
 
 	pod, _ := os.Hostname()
 	lock, err := resourcelock.New(resourcelock.LeasesResourceLock, *leaseNamespace, "cert-manager-controller",
@@ -158,6 +167,7 @@ func injectAuthorities(ctx context.Context) error {
 	manager, err := ctrl.NewManager(util.RestConfigWithUserAgent(ctrl.GetConfigOrDie(), "cainjector"), ctrl.Options{
 		Scheme:                        scheme,
 		Client:                        client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}}}},
+		Metrics:                       metricsserver.Options{BindAddress: metricsAddress},
 		LeaderElection:                true,
 		LeaderElectionNamespace:       *leaseNamespace,
 		LeaderElectionID:              "cert-manager-cainjector-leader-election",
