@@ -139,7 +139,7 @@ function templateOf(workload: Workload, props: DeploymentProps, labels: Readonly
       ];
     },
     ports: [{ containerPort: port }],
-    readinessProbe: { httpGet: { path: '/ready', port }, periodSeconds: 2 },
+    readinessProbe: { httpGet: { path: '/ready', port }, periodSeconds: 5, timeoutSeconds: 5 },
     // Requests arrive until all nodes know that the pod ends.
     lifecycle: { preStop: { sleep: { seconds: 5 } } },
     resources: {

@@ -90,6 +90,8 @@ cd "$2"
 shift 2
 exec "$@"`;
     const options = ['--enable-network-policy=true', '--log-file=stdout', `--kubeconfig=${this.plane.kubeconfig}`];
+    // A connection can hang during its cleanup (docs/limits.md).
+    options.push('--conntrack-cache-cleanup-period=86400');
     const folders = [dirname(this.policySocket), dirname(agent)];
     this.run('network-policy-agent', ['unshare', '--mount', 'sh', '-ec', script, name, ...folders, agent, ...options], {
       AWS_EC2_METADATA_SERVICE_ENDPOINT: 'http://127.0.0.1:1338',

@@ -35,7 +35,8 @@ spec:
             httpGet:
               path: /ready
               port: 8080
-            periodSeconds: 2
+            periodSeconds: 5
+            timeoutSeconds: 5
           lifecycle:
             preStop:
               sleep:

@@ -8,6 +8,8 @@ import { until } from '../until';
 import { type App, type Applications, deploymentOf } from './applications';
 
 const tracker = 'milk-tracker.milk-tracker';
+/** External Secrets has a kind with the same name. */
+const dynamicSecrets = 'vaultdynamicsecrets.secrets.hashicorp.com';
 
 /** Values, operators and Vault change while a customer calls the applications. */
 export function changes(apps: Applications, results: Results): ListrTask[] {
@@ -56,10 +58,11 @@ async function restartOperators(apps: Applications): Promise<undefined> {
       ...apps.all.map((app) =>
         run.kubectl('get', ...deploymentOf(app), '--output=jsonpath={.metadata.name} {.metadata.generation}'),
       ),
-      run.kubectl('get', 'vaultdynamicsecrets', '-A', '--output=jsonpath={.items[*].status.secretLease.id}'),
+      run.kubectl('get', dynamicSecrets, '-A', '--output=jsonpath={.items[*].status.secretLease.id}'),
       run.kubectl('get', 'certificates', '-A', '--output=jsonpath={.items[*].status.revision}'),
     ]);
   const before = await state();
+  ok(before.every(Boolean), 'there is nothing to compare');
   for (const step of ['restart', 'status']) {
     for (const namespace of ['vault-secrets-operator', 'external-secrets', 'cert-manager']) {
       await run.kubectl('rollout', step, 'deployments', '-n', namespace);
@@ -162,7 +165,7 @@ async function rotate(apps: Applications): Promise<string> {
   try {
     // They still have leases of an hour.
     if (run.environment.gitops)
-      await run.kubectl('annotate', 'vaultdynamicsecrets', '--all', '-A', '--overwrite', `force-sync=${Date.now()}`);
+      await run.kubectl('annotate', dynamicSecrets, '--all', '-A', '--overwrite', `force-sync=${Date.now()}`);
     await apps.restart(...apps.all.filter((app) => /^(legacy|sample|admin|milk)/.test(app)));
     await apps.rolledOut();
     const { postgres } = run.databases;
