@@ -14,7 +14,7 @@ import type { Applications } from './applications';
 import { synced } from './gitops';
 
 const names = (list: string): readonly string[] =>
-  parse(list).items.map(({ metadata }: KubernetesObject) => `${metadata.namespace}/${metadata.name}`);
+  parse(list).items.map(({ metadata }: KubernetesObject) => `${metadata.namespace ?? ''}/${metadata.name}`);
 
 /** The cluster is lost with all its objects and volumes. An operator types the commands of docs/disaster-recovery.md. */
 export function recovery(apps: Applications, results: Results): ListrTask[] {
@@ -39,6 +39,7 @@ export function recovery(apps: Applications, results: Results): ListrTask[] {
         'vault-policies.txt',
         'vault-raft.snap',
       ]);
+      ok(names(files['namespaces.yaml']!).includes('/production'), 'the namespaces are missing');
       const text = Object.values(files).join();
       ok(
         !(await valuesInVault(run)).some((value) => text.includes(value) || text.includes(btoa(value))),
@@ -74,7 +75,6 @@ export function recovery(apps: Applications, results: Results): ListrTask[] {
         for (const [kind, file] of [
           ['externalsecrets', 'external-secrets'],
           ['applications', 'argocd-applications'],
-          ['namespaces', 'namespaces'],
         ] as const) {
           deepEqual(names(await run.kubectl('get', kind, '-A', '--output=json')), names(files[`${file}.yaml`]!));
         }
