@@ -33,9 +33,16 @@ export function objects(name: string): void {
   console.log(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 2));
 }
 
-/** Names of the container images in stacks, without the mirror in front. */
+/** Names of the container images in stacks, without the mirror in front. Applications in the account's own registry need no download. */
 export function imagesOf(stacks: readonly SynthesizedStack[], mirror?: string): readonly string[] {
-  const found = stacks.flatMap((stack) => stack.allResources()).flatMap(imagesIn);
+  const found = stacks.flatMap((stack) => {
+    const isOwn = (image: string) =>
+      stack.part.startsWith('tenant-') && image.startsWith(`${stack.environment.account}.dkr.ecr.`);
+    return stack
+      .allResources()
+      .flatMap(imagesIn)
+      .filter((image) => !isOwn(image));
+  });
   const prefix = locateImage({ repository: '', tag: '' }, { mirror }).repository;
   return [...new Set(found.map((image) => (image.startsWith(prefix) ? image.slice(prefix.length) : image)))].sort();
 }

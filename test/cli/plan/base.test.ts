@@ -16,7 +16,7 @@ test('a pull request is compared with its base branch without credentials, and t
     'if (principal === rotator) secret.grantRead(',
   );
   const base = commitWith(file, narrower);
-  const { status, stdout } = await runProgram(['plan', 'dev', 'prod', '--since', base, '--comment'], noLogin);
+  const { status, stdout } = await runProgram(['plan', 'dev', 'staging', '--since', base, '--comment'], noLogin);
   expect(status).toBe(2);
   expect(stdout).toMatch(/^### 4 of \d+ stacks change$/m);
   expect(stdout).toContain('`kgc-read`: read on `kgc/data/api-credentials`, `kgc/data/database-credentials`, ');
