@@ -13,23 +13,23 @@ const dynamicSecrets = 'vaultdynamicsecrets.secrets.hashicorp.com';
 
 /** Values, operators and Vault change while a customer calls the applications. */
 export function changes(apps: Applications, results: Results): ListrTask[] {
-  const underLoad = (work: (apps: Applications) => Promise<string | undefined>) => () =>
+  const underLoad = (work: (apps: Applications) => Promise<string | undefined>) =>
     apps.withoutFailure(() => work(apps));
   return [
-    results.check('delivery: new versions of secrets reach the pods, and no request fails', underLoad(newVersions)),
-    results.check(
-      'delivery: a restart of the operators restarts no application, and replaces no database user',
+    results.check('delivery: new versions of secrets reach the pods, and no request fails', () =>
+      underLoad(newVersions),
+    ),
+    results.check('delivery: a restart of the operators restarts no application, and replaces no database user', () =>
       underLoad(restartOperators),
     ),
-    results.check('delivery: a version without a field stops no pod with an agent', underLoad(withoutField)),
-    results.check('delivery: another way is one line, and no request fails', underLoad(otherWays)),
-    results.check(
-      'delivery: while Vault is down, applications answer, and new pods start with their copies',
+    results.check('delivery: a version without a field stops no pod with an agent', () => underLoad(withoutField)),
+    results.check('delivery: another way is one line, and no request fails', () => underLoad(otherWays)),
+    results.check('delivery: while Vault is down, applications answer, and new pods start with their copies', () =>
       underLoad(stopVault),
     ),
     results.check(
       'delivery: database users, passwords, tokens and a certificate are replaced, and no request fails',
-      underLoad(rotate),
+      () => underLoad(rotate),
     ),
   ];
 }
