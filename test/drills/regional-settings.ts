@@ -15,7 +15,7 @@ function regional({ inside, environment }: Region): readonly Regional[] {
   return inside.flatMap((stack) =>
     stack
       .allResources()
-      .filter(({ config }) => JSON.stringify(config).includes(environment.region))
+      .filter(({ type, config }) => type.startsWith('vault_') && JSON.stringify(config).includes(environment.region))
       .map(({ type, address, config }) => {
         const { path, region, backend, sts_region, sts_endpoint, iam_server_id_header_value } = config;
         if (type === 'vault_aws_secret_backend') {
