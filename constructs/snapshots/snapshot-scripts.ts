@@ -60,7 +60,8 @@ export const uploadScript = `\
 cd ${jobFolders.snapshot}
 kept=daily
 [ "$(cat weekday)" = 7 ] && kept=weekly
-for file in $(ls ./*.yaml 2>/dev/null | cut -c 3-) vault-policies.txt vault-raft.snap; do
+for file in *.yaml vault-policies.txt vault-raft.snap; do
+  [ "$file" = '*.yaml' ] && continue
   aws s3api put-object --bucket "$BUCKET" --key "$FOLDER/$(cat name)/$file" --body "$file" \\
     --checksum-algorithm SHA256 --tagging "kept=$kept" --metadata "$(sed 's/,$//' metadata)"
 done
