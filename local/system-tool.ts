@@ -14,8 +14,12 @@ export interface SystemTool {
 }
 
 /** What the machine's packages bring: nothing is installed here. */
-export async function findSystemTool(tool: SystemTool): Promise<Tool | MissingTool> {
-  const { name, beside = [], folders = [], without } = tool;
+export async function findSystemTool({
+  name,
+  beside = [],
+  folders = [],
+  without,
+}: SystemTool): Promise<Tool | MissingTool> {
   const onPath = (process.env['PATH'] ?? '').split(delimiter);
   for (const folder of [...onPath, ...folders.flatMap(expand)]) {
     if (!existsSync(join(folder, name))) continue;

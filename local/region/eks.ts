@@ -37,46 +37,79 @@ export interface KubernetesAddress {
 export const administratorToken = 'k8s-aws-v1.administrator';
 const administrator: KubernetesUser = { username: 'administrator', groups: ['system:masters'] };
 
-/** Collections of the EKS API: the field that names a member, the names of a member and of the list in answers, and what the list has. */
-const collections: Readonly<Record<string, readonly [name: string, member: string, list: string, 'names' | 'all']>> = {
-  clusters: ['name', 'cluster', 'clusters', 'names'],
-  'node-groups': ['nodegroupName', 'nodegroup', 'nodegroups', 'names'],
-  addons: ['addonName', 'addon', 'addons', 'names'],
-  'access-entries': ['principalArn', 'accessEntry', 'accessEntries', 'names'],
-  'access-policies': ['policyArn', 'associatedAccessPolicy', 'associatedAccessPolicies', 'all'],
-  'pod-identity-associations': ['associationId', 'association', 'associations', 'all'],
-};
+/** A collection of the EKS API: the names in its requests and answers, and the fields that AWS adds to its members. */
+interface Collection {
+  readonly name: string;
+  readonly member: string;
+  readonly list: string;
+  /** Whether its list has names only. */
+  readonly listsNames?: true;
+  readonly makeUp: (posted: Json, cluster: string) => Json;
+}
 
 /** EKS, as far as Terraform can tell: it keeps what is posted, and answers with it. Only the replacement of nodes takes time. */
 export class Eks {
   /** By segments below `/clusters`, as JSON: `["prod"]`, `["prod","addons","coredns"]`, … */
   private readonly kept = new Map<string, Json>();
   private readonly updates = new Map<string, Json>();
-  /** Fields that AWS adds to a new member, by collection. */
-  private readonly makeUp: Readonly<Record<string, (posted: Json, cluster: string) => Json>> = {
-    clusters: (posted) => this.makeUpCluster(posted),
-    'node-groups': ({ nodegroupName, version, capacityType }, cluster) => ({
-      nodegroupArn: this.arn(`nodegroup/${cluster}/${nodegroupName}/${randomUUID()}`),
-      version: version ?? this.kept.get(key([cluster]))?.['version'],
-      capacityType: capacityType ?? 'ON_DEMAND',
-      resources: { autoScalingGroups: [{ name: `eks-${nodegroupName}` }] },
-    }),
-    addons: ({ addonName, podIdentityAssociations }, cluster) => ({
-      addonArn: this.arn(`addon/${cluster}/${addonName}/${randomUUID()}`),
-      podIdentityAssociations: ((podIdentityAssociations ?? []) as Json[]).map(
-        (association) => this.create([cluster, 'pod-identity-associations'], association)['associationArn'],
-      ),
-    }),
-    'access-entries': ({ principalArn, username, type, kubernetesGroups }, cluster) => ({
-      accessEntryArn: this.arn(`access-entry/${cluster}/${randomUUID()}`),
-      username: username ?? principalArn,
-      type: type ?? 'STANDARD',
-      kubernetesGroups: kubernetesGroups ?? [],
-    }),
-    'access-policies': () => ({ associatedAt: seconds() }),
-    'pod-identity-associations': (_, cluster) => {
-      const associationId = `a-${randomUUID().replaceAll('-', '').slice(0, 17)}`;
-      return { associationId, associationArn: this.arn(`podidentityassociation/${cluster}/${associationId}`) };
+  private readonly collections: Readonly<Record<string, Collection>> = {
+    clusters: {
+      name: 'name',
+      member: 'cluster',
+      list: 'clusters',
+      listsNames: true,
+      makeUp: (posted) => this.makeUpCluster(posted),
+    },
+    'node-groups': {
+      name: 'nodegroupName',
+      member: 'nodegroup',
+      list: 'nodegroups',
+      listsNames: true,
+      makeUp: ({ nodegroupName, version, capacityType }, cluster) => ({
+        nodegroupArn: this.arn(`nodegroup/${cluster}/${nodegroupName}/${randomUUID()}`),
+        version: version ?? this.kept.get(key([cluster]))?.['version'],
+        capacityType: capacityType ?? 'ON_DEMAND',
+        resources: { autoScalingGroups: [{ name: `eks-${nodegroupName}` }] },
+      }),
+    },
+    addons: {
+      name: 'addonName',
+      member: 'addon',
+      list: 'addons',
+      listsNames: true,
+      makeUp: ({ addonName, podIdentityAssociations }, cluster) => ({
+        addonArn: this.arn(`addon/${cluster}/${addonName}/${randomUUID()}`),
+        podIdentityAssociations: ((podIdentityAssociations ?? []) as Json[]).map(
+          (association) => this.create([cluster, 'pod-identity-associations'], association)['associationArn'],
+        ),
+      }),
+    },
+    'access-entries': {
+      name: 'principalArn',
+      member: 'accessEntry',
+      list: 'accessEntries',
+      listsNames: true,
+      makeUp: ({ principalArn, username, type, kubernetesGroups }, cluster) => ({
+        accessEntryArn: this.arn(`access-entry/${cluster}/${randomUUID()}`),
+        username: username ?? principalArn,
+        type: type ?? 'STANDARD',
+        kubernetesGroups: kubernetesGroups ?? [],
+      }),
+    },
+    'access-policies': {
+      name: 'policyArn',
+      member: 'associatedAccessPolicy',
+      list: 'associatedAccessPolicies',
+      makeUp: () => ({ associatedAt: seconds() }),
+    },
+    'pod-identity-associations': {
+      name: 'associationId',
+      member: 'association',
+      list: 'associations',
+      makeUp: (_, cluster) => {
+        const associationId = `a-${randomUUID().replaceAll('-', '').slice(0, 17)}`;
+        return { associationId, associationArn: this.arn(`podidentityassociation/${cluster}/${associationId}`) };
+      },
     },
   };
 
@@ -193,39 +226,40 @@ export class Eks {
   }
 
   private collection(method: string, path: readonly string[], posted: Json): Json | undefined {
-    const collection = collections[path.at(-1) ?? 'clusters'];
+    const collection = this.collections[path.at(-1) ?? 'clusters'];
     const owner = path.slice(0, -1);
     if (!collection || (owner.length > 0 && !this.kept.has(key(owner)))) return undefined;
-    const [name, member, list, listed] = collection;
-    if (method === 'POST') return { [member]: this.create(path, posted) };
+    if (method === 'POST') return { [collection.member]: this.create(path, posted) };
     const members = [...this.kept].filter(([at]) => key(JSON.parse(at).slice(0, -1)) === key(path));
-    return { [list]: members.map(([, one]) => (listed === 'names' ? one[name] : one)) };
+    return {
+      [collection.list]: members.map(([, member]) => (collection.listsNames ? member[collection.name] : member)),
+    };
   }
 
   private member(method: string, path: readonly string[], posted: Json): Json | undefined {
-    const [, field] = collections[path.at(-2) ?? 'clusters'] ?? [];
+    const collection = this.collections[path.at(-2) ?? 'clusters'];
     const member = this.kept.get(key(path));
-    if (!field || !member) return undefined;
+    if (!collection || !member) return undefined;
     if (method === 'POST') Object.assign(member, posted);
     if (method === 'DELETE') {
       const below = [...this.kept.keys()].filter((at) => key(JSON.parse(at).slice(0, path.length)) === key(path));
       for (const at of below) this.kept.delete(at);
     }
-    return { [field]: member };
+    return { [collection.member]: member };
   }
 
   private create(path: readonly string[], posted: Json): Json {
     const [cluster] = path;
-    const collection = path.at(-1) ?? 'clusters';
+    const collection = this.collections[path.at(-1) ?? 'clusters']!;
     const created: Json = {
       status: 'ACTIVE',
       createdAt: seconds(),
       modifiedAt: seconds(),
       ...(cluster && { clusterName: cluster }),
       ...posted,
-      ...this.makeUp[collection]!(posted, cluster ?? ''),
+      ...collection.makeUp(posted, cluster ?? ''),
     };
-    this.kept.set(key([...path, String(created[collections[collection]![0]])]), created);
+    this.kept.set(key([...path, String(created[collection.name])]), created);
     return created;
   }
 

@@ -71,6 +71,9 @@ test('the application finds its files in the same place, whoever delivers them',
       readOnly: true,
     });
   }
+  const [application] = podOf(inMemory).containers;
+  const volumeMounts = application.volumeMounts.filter(({ name }: { name: string }) => name !== 'vault-agent-json');
+  expect(podOf(copied).containers).toEqual([{ ...application, volumeMounts }]);
   expect(podOf(copied).initContainers).toEqual([]);
 });
 

@@ -211,6 +211,14 @@ describe('services', () => {
     const roles = ecommerce(prod).resources('vault_kubernetes_auth_backend_role');
     const accounts = roles.flatMap((role) => role['bound_service_account_names']);
     expect([roles.length, accounts.length, new Set(accounts).size]).toEqual([6, 6, 6]);
+    expect(ecommerce({}).resources('vault_kubernetes_auth_backend_role')).toEqual(roles);
+    expect(roles).toContainEqual(
+      expect.objectContaining({
+        role_name: 'ecommerce-app',
+        bound_service_account_names: ['ecommerce-service-account'],
+        token_policies: ['ecommerce-sample'],
+      }),
+    );
     for (const role of roles) {
       expect(role).toMatchObject({ audience: 'vault', bound_service_account_namespaces: ['ecommerce'] });
     }
