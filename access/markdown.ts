@@ -98,7 +98,7 @@ const throughAws =
 const throughKubernetes =
   'Whoever can read Secrets in a namespace can read its copies. Whoever can create pods there can also read its volumes.';
 
-/** What each deliverer creates, and what an attacker can do with its own permissions. */
+/** For each deliverer: the kind of object it creates, and the permissions an attacker gains by taking it over. */
 const deliverers: Readonly<Record<Copy['by'], readonly [creates: string, can: string]>> = {
   'Vault Secrets Operator': ['Secret', 'read and change every Secret, log in as every service account'],
   'External Secrets Operator': [

@@ -16,7 +16,7 @@ export const dr = {
   // Its Vault is empty until a failover, and then has the configuration of prod.
   compliance: false,
   namespaces: {
-    kgc: { owner: 'kgc', applications: true, callers: { 8080: ['load-balancer'] } },
+    kgc: { owner: 'kgc', vault: true, applications: true, callers: { 8080: ['load-balancer'] } },
     ecommerce: { owner: 'shop', applications: true, callers: { 5432: ['ecommerce', 'vault'] } },
     'milk-tracker': { owner: 'smart-dairy', ...withDatabase },
     'delivery-service': { owner: 'smart-dairy', ...withDatabase },

@@ -41,7 +41,7 @@ export const prod = {
     certificateArns: ['arn:aws:acm:ap-southeast-1:111122223333:certificate/00000000-0000-4000-8000-000000000000'],
   },
   namespaces: {
-    kgc: { owner: 'kgc', applications: true, callers: { 8080: ['load-balancer'] } },
+    kgc: { owner: 'kgc', vault: true, applications: true, callers: { 8080: ['load-balancer'] } },
     ecommerce: { owner: 'shop', applications: true, callers: { 5432: ['ecommerce', 'vault'] } },
     'milk-tracker': { owner: 'smart-dairy', ...withDatabase },
     'delivery-service': { owner: 'smart-dairy', ...withDatabase },

@@ -8,6 +8,7 @@ import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-opera
 import { argoCd } from '../constructs/platform/argo-cd';
 import type { Workload } from '../constructs/vault/workload';
 import type { Environment } from '../environments/environment';
+import { unknownNamespace } from './object-owners';
 
 /** Programs that bring secrets and applications into the cluster, by namespace, with the port of their metrics. */
 export const operatorPorts = {
@@ -34,11 +35,7 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
   const namespaces = { ...given.namespaces };
   for (const one of inPods) {
     const { namespace } = one.workload;
-    if (!Object.hasOwn(namespaces, namespace)) {
-      throw new Error(
-        `${one.node.path}: '${namespace}' is not a namespace of this environment. Add it to namespaces in environments/${given.name}.ts.`,
-      );
-    }
+    if (!Object.hasOwn(namespaces, namespace)) throw new Error(unknownNamespace(one, namespace, given.name));
     const callsVault = one instanceof Delivery ? one.by === 'agent' : one.callsVault;
     if (callsVault) namespaces[namespace] = { ...namespaces[namespace]!, vault: true };
   }

@@ -41,11 +41,13 @@ export function misplacedObjects(
       if (!namespace) continue;
       claim(`namespace '${namespace}'`, TerraformStack.of(set));
       if (!Object.hasOwn(namespaces, namespace) && !withPlatformSecrets.includes(namespace)) {
-        mistakes.add(
-          `${set.node.path}: '${namespace}' is not a namespace of this environment. Add it to namespaces in environments/${environment}.ts.`,
-        );
+        mistakes.add(unknownNamespace(set, namespace, environment));
       }
     }
   }
   return [...mistakes];
+}
+
+export function unknownNamespace({ node }: IConstruct, namespace: string, environment: string): string {
+  return `${node.path}: '${namespace}' is not a namespace of this environment. Add it to namespaces in environments/${environment}.ts.`;
 }

@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
-import { addResources } from '../constructs/delivery/delivery';
+import { addResources, type Source } from '../constructs/delivery/delivery';
 import { Deployment } from '../constructs/delivery/deployment';
-import { platformSecret, SecretStore } from '../constructs/delivery/external-secrets';
+import { type PlatformSecret, platformSecret, SecretStore } from '../constructs/delivery/external-secrets';
 import { Duration } from '../constructs/vault/duration';
 import { KvEngine } from '../constructs/vault/engines/kv-engine';
 import { asked, random } from '../constructs/vault/engines/kv-field';
@@ -49,35 +49,28 @@ export class Gitops extends Construct {
     this.kv.grantReadBelow(platform, 'platform');
     if (!url) return;
     const store = new SecretStore(platform, 'vault-backend-cluster', ['argocd', 'monitoring']);
-    addResources(
-      platform,
-      ...platformSecret(store, argocd.source, {
-        namespace: 'argocd',
-        name: 'repository',
-        labels: { 'argocd.argoproj.io/secret-type': 'repository' },
-        fields: { username: 'repository_username', password: 'repository_password' },
-        data: { type: 'git', url },
-      }),
-    );
-    addResources(
-      platform,
-      ...platformSecret(store, argocd.source, {
-        namespace: 'argocd',
-        name: 'webhook',
-        labels: { 'app.kubernetes.io/part-of': 'argocd' },
-        fields: { secret: 'webhook_secret' },
-      }),
-    );
+    const copy = (source: Source, secret: PlatformSecret) =>
+      addResources(platform, ...platformSecret(store, source, secret));
+    copy(argocd.source, {
+      namespace: 'argocd',
+      name: 'repository',
+      labels: { 'argocd.argoproj.io/secret-type': 'repository' },
+      fields: { username: 'repository_username', password: 'repository_password' },
+      data: { type: 'git', url },
+    });
+    copy(argocd.source, {
+      namespace: 'argocd',
+      name: 'webhook',
+      labels: { 'app.kubernetes.io/part-of': 'argocd' },
+      fields: { secret: 'webhook_secret' },
+    });
     if (alertReceivers.length === 0) return;
     const { source } = this.kv.secret('platform/alertmanager', {
       fields: Object.fromEntries(alertReceivers.map((key) => [key, asked])),
       class: 'high',
     });
     const fields = Object.fromEntries(alertReceivers.map((key) => [key, key]));
-    addResources(
-      platform,
-      ...platformSecret(store, source, { namespace: 'monitoring', name: 'alert-receivers', fields }),
-    );
+    copy(source, { namespace: 'monitoring', name: 'alert-receivers', fields });
   }
 
   private addStage(stage: Stage, props: TenantProps): void {

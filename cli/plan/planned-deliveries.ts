@@ -6,7 +6,7 @@ import type { Plan } from '../clients/terraform';
 
 type Facts = readonly (readonly [subject: string, text: string])[];
 
-/** What changes inside the Helm release of a tenant. Terraform sees only one text. Nothing of the state is quoted, except kinds and names. */
+/** Lists new deliveries and deleted objects in a tenant's Helm release. It quotes only kinds and names from the state. */
 export function plannedDeliveries(
   stack: SynthesizedStack,
   plan: Plan | undefined,

@@ -51,6 +51,7 @@ export const argoCdAlerts = [
 ] satisfies readonly Alert[];
 
 const notArrived = '[When a secret does not arrive](delivery.md#when-a-secret-does-not-arrive).';
+const inEvents = `Find them with \`kubectl get events -A --field-selector type=Warning\`: ${notArrived}`;
 
 export const vaultSecretsOperatorAlerts = [
   {
@@ -59,7 +60,7 @@ export const vaultSecretsOperatorAlerts = [
     query: `sum by (operation) (increase(vso_client_operations_errors_total{namespace="${vaultSecretsOperator.namespace}"}[5m])) > 0`,
     for: '10m',
     problem: 'Requests of the Vault Secrets Operator fail ({{ $labels.operation }}). Some copies are not up to date.',
-    fix: `Find them with \`kubectl get events -A --field-selector type=Warning\`: ${notArrived}`,
+    fix: inEvents,
   },
 ] satisfies readonly Alert[];
 
@@ -72,7 +73,7 @@ export const csiAlerts = [
       .join(' or '),
     for: '10m',
     problem: 'The CSI driver cannot mount or update secrets. Pods wait, or keep old values.',
-    fix: `Find them with \`kubectl get events -A --field-selector type=Warning\`: ${notArrived}`,
+    fix: inEvents,
   },
 ] satisfies readonly Alert[];
 

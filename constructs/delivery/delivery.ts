@@ -124,7 +124,7 @@ export function addResources(workload: Workload, ...resources: readonly CustomRe
   release.node.addDependency(workload);
 }
 
-/** It is also the name of a Secret, a volume and a Role, beside those of the platform. */
+/** A delivery gives its name to a Secret, a volume and a Role, so the platform's own names are refused. */
 const deliveryName = dnsLabel.refine(
   (name) => !/^(tmp|vault|vault-(agent|ca)(-.*)?|argocd|external-secrets-tokens)$/.test(name),
   {

@@ -10,7 +10,7 @@ import { Acl } from '../vault/acl/acl';
 import type { Workload } from '../vault/workload';
 import { publishedCaName } from '../vault-server/published-ca';
 import type { Delivery, Source } from './delivery';
-import { vaultAddress } from './vault-agent';
+import { apiPath, vaultAddress } from './vault-agent';
 import { vaultNamespace } from './vault-secrets-operator';
 
 export const serviceAccount = defineKind('v1', 'ServiceAccount', z.strictObject({}));
@@ -79,7 +79,7 @@ export class SecretStore extends Construct {
       ];
     }
     const rules = grants.map(({ path, capabilities }) => ({ path, capabilities }));
-    const path = `${source.mount}/data/${source.path}`;
+    const path = apiPath(source);
     if (new Acl([{ name: policyName, rules }]).decide({ path, op: 'read' }).allowed) return [];
     return [
       `by: the policy '${policyName}' of the SecretStore '${this.name}' does not allow to read '${path}'. Grant it.`,
@@ -87,24 +87,37 @@ export class SecretStore extends Construct {
   }
 }
 
-/** Copies a secret into a Kubernetes Secret. */
-export function externalSecretOf({ workload, secret, fields, source }: Delivery, store: SecretStore) {
-  return externalSecret(secret, {
+type Target = NonNullable<Parameters<typeof externalSecret>[1]['target']> & { readonly name: string };
+
+function copyOf(
+  store: SecretStore,
+  source: Source,
+  target: Target,
+  fields: readonly (readonly [key: string, field: string])[],
+) {
+  return externalSecret(target.name, {
     refreshInterval: '1m',
     secretStoreRef: store.reference,
-    target: {
-      name: secret,
-      creationPolicy: 'Owner',
-      deletionPolicy: 'Retain',
-      // Otherwise, the Secret gets the annotations of this object. Argo CD finds its own objects by them, and would delete the Secret.
-      template: { metadata: {} },
-    },
-    data: fields.map((field) => ({ secretKey: field, remoteRef: { key: source.path, property: field } })),
-  }).in(workload.namespace);
+    target,
+    data: fields.map(([secretKey, property]) => ({ secretKey, remoteRef: { key: source.path, property } })),
+  });
+}
+
+/** Copies a secret into a Kubernetes Secret. */
+export function externalSecretOf({ workload, secret, fields, source }: Delivery, store: SecretStore) {
+  const target: Target = {
+    name: secret,
+    creationPolicy: 'Owner',
+    deletionPolicy: 'Retain',
+    // Otherwise, the Secret gets the annotations of this object. Argo CD finds its own objects by them, and would delete the Secret.
+    template: { metadata: {} },
+  };
+  const keys = fields.map((field) => [field, field] as const);
+  return copyOf(store, source, target, keys).in(workload.namespace);
 }
 
 /** A Kubernetes Secret that a program of the platform expects. */
-interface PlatformSecret {
+export interface PlatformSecret {
   readonly namespace: string;
   readonly name: string;
   /** Fields in Vault, by key of the Secret. */
@@ -121,16 +134,6 @@ export function platformSecret(
   source: Source,
   { namespace, name, fields, data = {}, labels = {} }: PlatformSecret,
 ): readonly CustomResource[] {
-  return [
-    ...store.resourcesFor(source),
-    externalSecret(name, {
-      refreshInterval: '1m',
-      secretStoreRef: store.reference,
-      target: { name, template: { mergePolicy: 'Merge', metadata: { labels }, data } },
-      data: Object.entries(fields).map(([secretKey, property]) => ({
-        secretKey,
-        remoteRef: { key: source.path, property },
-      })),
-    }).in(namespace),
-  ];
+  const target: Target = { name, template: { mergePolicy: 'Merge', metadata: { labels }, data } };
+  return [...store.resourcesFor(source), copyOf(store, source, target, Object.entries(fields)).in(namespace)];
 }

@@ -20,7 +20,7 @@ export interface NodeProps extends NodeNetwork {
   readonly machineImage: string;
 }
 
-/** The kubelet, CNI plugins and CSI drivers write to fixed folders. Each node has its own, and those of the machine stay as they are. */
+/** The kubelet, CNI plugins and CSI drivers write to fixed folders. Each node gets its own copies, so the machine's folders stay unchanged. */
 const mountScript = `for folder in /run/secrets-store-csi-providers /var/log /var/lib; do
   mkdir -p "$0$folder" "$folder"
   mount --bind "$0$folder" "$folder"

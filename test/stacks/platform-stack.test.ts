@@ -123,7 +123,7 @@ test('every release waits for its namespace', () => {
   }
 });
 
-test('every namespace admits restricted pods only, except those of Falco and the CSI driver', () => {
+test('only Falco and the CSI driver have namespaces that admit unrestricted pods', () => {
   const namespaces = stack('prod-platform').resources('kubernetes_namespace_v1');
   const levels = namespaces.map(({ config }) => config['metadata'] as { name: string; labels: Block });
   const privileged = levels.filter(({ labels }) => labels['pod-security.kubernetes.io/enforce'] !== 'restricted');

@@ -141,7 +141,8 @@ export class PkiRole extends Construct {
 
   /**
    * Keeps a certificate for all `names` of the role in a Kubernetes Secret, as `tls.crt` and `tls.key`, for the pods of `workload`. It is
-   * replaced when a third of its lifetime is left. Grants access to certificates, because they are issued with the login of the workload.
+   * replaced when a third of its lifetime is left, or a seventh with cert-manager.
+   * Grants access to certificates, because they are issued with the login of the workload.
    */
   deliver(
     workload: Workload,

@@ -5,11 +5,9 @@ import { type Reader, vaultClient } from '../../../local/workload';
 import type { RegionRun } from '../region/region-run';
 import type { Results } from '../results';
 import { until } from '../until';
-import type { App, Applications } from './applications';
+import { type App, type Applications, tracker } from './applications';
 
-const tracker = 'milk-tracker.milk-tracker';
-
-/** What pods have, and what they are refused. */
+/** Pods can use their own secrets, and no others. */
 export function access(apps: Applications, results: Results): ListrTask[] {
   const { run } = apps;
   const sql = (app: App, statement: string) => apps.exec(app, '/app/stand-in', 'sql', statement);

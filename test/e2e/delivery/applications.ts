@@ -29,6 +29,9 @@ const values = {
 } as const;
 export type App = keyof typeof values;
 
+/** The only application that runs without operators. */
+export const tracker = 'milk-tracker.milk-tracker';
+
 interface Answer {
   readonly app: App;
   /** Milliseconds. */

@@ -5,9 +5,8 @@ import type { ListrTask } from 'listr2';
 import { untilHealthy } from '../region/nodes';
 import type { Results } from '../results';
 import { until } from '../until';
-import { type App, type Applications, deploymentOf } from './applications';
+import { type App, type Applications, deploymentOf, tracker } from './applications';
 
-const tracker = 'milk-tracker.milk-tracker';
 /** External Secrets has a kind with the same name. */
 const dynamicSecrets = 'vaultdynamicsecrets.secrets.hashicorp.com';
 
@@ -140,7 +139,7 @@ async function stopVault(apps: Applications): Promise<undefined> {
   }
 }
 
-/** What changes in each application. */
+/** The value that a rotation replaces, by application. */
 const rotating: readonly (readonly [App, string])[] = [
   ['user-service.ecommerce', 'env/username'],
   ['legacy-app.ecommerce', 'legacy-db/username'],

@@ -46,7 +46,7 @@ export interface ShellPod {
   readonly labels: Labels;
   /** Script that the pod runs. @default - it waits */
   readonly script?: string;
-  /** @default - that of Vault */
+  /** @default - Vault's image */
   readonly image?: string;
 }
 
