@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { loadEnvironments } from '../../environments';
 import { defaultBranch, stacksAt } from '../../synth/base-branch';
 import { suggestion } from '../../synth/suggestion';
 import { environmentNamed, type Synthesis, synthesize } from '../../synth/synthesize';
@@ -34,23 +35,32 @@ export async function plan(names: readonly string[], options: PlanOptions): Prom
   if (save && options.base !== undefined)
     throw new Error('--save needs plans of Terraform, which --base does not make.');
   const commit = save ? currentCommit() : undefined;
-  const synthesis = synthesize();
+  const synthesis = synthesizeFor(names);
   // The stack `bootstrap` has a command of its own. Without credentials, it is compared like the others.
-  const deployed = select(names, synthesis.stacks, options.base !== undefined);
+  const deployed = select(names, synthesis, options.base !== undefined);
   const base = options.base ?? (save || (await hasCredentials()) ? undefined : (since ?? defaultBranch()));
   const reviewed =
     base === undefined
       ? await planned(deployed, synthesis, commit, since)
-      : compared(select(names, synthesis.stacks, true), synthesis, base);
+      : compared(select(names, synthesis, true), synthesis, base);
   if (json) console.log(JSON.stringify(reviewed, null, 2));
   else console.log(options.comment ? comment(reviewed) : terminalText(reviewed));
   process.exitCode = exitCodeOf(reviewed);
 }
 
+/** Synthesizes all environments, or the only one that the names mean. */
+function synthesizeFor(names: readonly string[]): Synthesis {
+  const environments = loadEnvironments();
+  const isIn = (environment: string) => (name: string) => `${name}-`.startsWith(`${environment}-`);
+  const [environment, ...others] = environments.map(({ name }) => name).filter((name) => names.some(isIn(name)));
+  const isOnly = environment && others.length === 0 && (names.includes(environment) || names.every(isIn(environment)));
+  return synthesize({ environments, ...(isOnly && { environment }) });
+}
+
 /** Selects stacks by full name, or by environment and name of the stack there. */
 function select(
   names: readonly string[],
-  stacks: readonly SynthesizedStack[],
+  { stacks, environments: existing }: Synthesis,
   withBootstrap: boolean,
 ): readonly SynthesizedStack[] {
   const given = (nameOf: (stack: SynthesizedStack) => string) =>
@@ -60,7 +70,7 @@ function select(
   const full = given(({ name }) => name);
   const unknown = names.find((name) => ![...environments, ...parts, ...full].includes(name));
   if (unknown !== undefined) {
-    const all = [...new Set(stacks.map(({ environment }) => environment.name))];
+    const all = existing.map(({ name }) => name);
     const known = [...all, ...stacks.flatMap(({ name, part }) => [name, part])];
     const others = `Use ${all.join(', ')}, or a stack such as dev-network.`;
     throw new Error(`There is no environment or stack '${unknown}'. ${suggestion(unknown, known, others)}`);
@@ -81,10 +91,10 @@ function select(
 }
 
 /** Reviews the difference from another branch. */
-function compared(wanted: readonly SynthesizedStack[], { stacks }: Synthesis, base: string): Review {
+function compared(wanted: readonly SynthesizedStack[], { stacks, environments }: Synthesis, base: string): Review {
   const old = stacksAt(base);
   const left = inSameEnvironments(wanted, stacks);
-  return { ...review(left, new Map(differences(wanted, old)), removed(old, left, stacks)), base };
+  return { ...review(left, new Map(differences(wanted, old)), removed(old, left, environments)), base };
 }
 
 function differences(wanted: readonly SynthesizedStack[], old: readonly SynthesizedStack[]) {
@@ -96,13 +106,12 @@ function differences(wanted: readonly SynthesizedStack[], old: readonly Synthesi
 function removed(
   old: readonly SynthesizedStack[],
   reviewed: readonly SynthesizedStack[],
-  all: readonly SynthesizedStack[],
+  all: Synthesis['environments'],
 ) {
-  const others = all.filter((stack) => !reviewed.includes(stack));
+  const others = all.filter((one) => !reviewed.some(({ environment }) => environment === one));
   return old.filter(
     ({ name, environment }) =>
-      !reviewed.some((stack) => stack.name === name) &&
-      !others.some((stack) => stack.environment.name === environment.name),
+      !reviewed.some((stack) => stack.name === name) && !others.some((other) => other.name === environment.name),
   );
 }
 
@@ -152,7 +161,7 @@ async function planned(
       )
     : [];
   return {
-    ...review(left, new Map([...outcomes, ...bootstrap]), removed(old ?? [], left, stacks)),
+    ...review(left, new Map([...outcomes, ...bootstrap]), removed(old ?? [], left, environments)),
     ...(saveAs && done && { saved }),
   };
 }
