@@ -47,6 +47,8 @@ export class Deployment {
     ...process.env,
     KUBECONFIG: join(regionFolder, 'kubeconfig'),
     CDKTF_OUTDIR: join(regionFolder, 'cdktf.out'),
+    // Terraform starts its providers many times, and they spend much of each start on collecting garbage.
+    GOGC: '400',
   };
   /** Exists from the first step on. */
   region!: Region;
@@ -117,13 +119,15 @@ export class Deployment {
     return undefined;
   }
 
-  /** Resolves when one resource is left. These are the lifecycle rules of the bucket, which the AWS provider watches for a minute. */
+  /** Resolves when only the lifecycle rules of the buckets are left, which the AWS provider watches for a minute. */
   private bootstrap(say: Say): Promise<undefined> {
+    const stack = this.stacks.find(({ part }) => part === 'bootstrap')!;
+    const rules = stack.resources('aws_s3_bucket_lifecycle_configuration');
     return new Promise((resolve, reject) => {
       const onLine = (line: string) => {
         say(line);
         const [, done, all] = /^(\d+) of (\d+) done$/.exec(line) ?? [];
-        if (Number(done) === Number(all) - 1) resolve(undefined);
+        if (Number(done) === Number(all) - rules.length) resolve(undefined);
       };
       this.bootstrapped = this.strongroom(onLine, 'bootstrap', this.environment.name, '--yes');
       this.bootstrapped.then(resolve, reject);
