@@ -11,6 +11,12 @@ const options = {
 };
 addHook((code, filename) => transformSync(code, { ...options, filename }).code, { exts: ['.ts'] });
 
+// Two thirds of each file of CDKTF and its providers are a source map, which Node would parse and keep.
+addHook((code) => code.split('\n//# sourceMappingURL=', 1)[0], {
+  matcher: (filename) => /node_modules.@?cdktf.(?!node_modules)/.test(filename),
+  ignoreNodeModules: false,
+});
+
 // CDKTF takes the whole stack for each of its tokens, of which there are a hundred thousand, and shows none of them here.
 const { captureStackTrace } = Error;
 Error.captureStackTrace = (target, below) => {

@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { z } from 'zod';
 import { argoApplications, customResources } from '../synth/custom-resources';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
@@ -113,7 +113,7 @@ function certificates(objects: readonly object[]): readonly Copy[] {
 
 function mounted(objects: readonly object[]): readonly Copy[] {
   return matching(objects, providerClass).map(({ metadata: { name, namespace }, spec }) => {
-    const files: readonly Record<'secretPath' | 'secretKey', string>[] = parse(spec.parameters.objects);
+    const files = load(spec.parameters.objects) as readonly Record<'secretPath' | 'secretKey', string>[];
     return {
       namespace,
       secret: name,

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Script } from 'node:vm';
-import { parse } from 'yaml';
+import { FAILSAFE_SCHEMA, loadAll } from 'js-yaml';
 import { z } from 'zod';
 import { pageOf } from '../access/markdown';
 import { accessReport } from '../access/report';
@@ -93,16 +93,16 @@ function answersIn(file: string): Partial<Answers> {
   const answers = yamlIn(file);
   const mistakes = mistakesIn(z.strictObject(Object.fromEntries(fields)), answers);
   if (mistakes.length > 0) throw new Error(mistakes.map((mistake) => `${file}: ${mistake}`).join('\n'));
-  const { 'cost-centre': costCentre, ...others } = answers;
+  const { 'cost-centre': costCentre, ...others } = answers as Record<string, string>;
   return { ...others, ...(costCentre !== undefined && { costCentre }) };
 }
 
 /** Every value is a text, so that an account ID keeps its zeros. */
 function yamlIn(file: string) {
   try {
-    return parse(readFileSync(file, 'utf8'), { schema: 'failsafe', prettyErrors: false }) ?? {};
+    return loadAll(readFileSync(file, 'utf8'), { schema: FAILSAFE_SCHEMA })[0] ?? {};
   } catch (error) {
-    throw new Error(`${file} is not valid YAML: ${(error as Error).message}`);
+    throw new Error(`${file} is not valid YAML: ${(error as Error).message.split('\n', 1)[0]}`);
   }
 }
 

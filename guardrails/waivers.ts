@@ -1,4 +1,4 @@
-import { stringify } from 'yaml';
+import { dump } from 'js-yaml';
 import { guardrails } from './index';
 
 /** An accepted exception from a rule. It is part of every report, and expires. */
@@ -110,5 +110,5 @@ export function checkovConfig(waivers: readonly Waiver[]): string {
     'skip-download': true,
     'skip-check': skipped.map(({ rule }) => rule),
   };
-  return `# Written by \`npm start\` from guardrails/waivers.ts: change it there.\n${reasons.join('')}${stringify(config)}`;
+  return `# Written by \`npm start\` from guardrails/waivers.ts: change it there.\n${reasons.join('')}${dump(config)}`;
 }

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { stringify } from 'yaml';
+import { dump } from 'js-yaml';
 import { Terraform } from '../cli/clients/terraform';
 import { imagesOf } from '../cli/list';
 import { logFolder } from '../cli/run-stacks';
@@ -103,7 +103,7 @@ const customResourceSchemas =
   'https://raw.githubusercontent.com/datreeio/CRDs-catalog/7b1e26ef9deea49293714d204c1a2270aab1178f/{{.Group}}/{{.ResourceKind}}_{{.ResourceAPIVersion}}.json';
 
 async function checkCustomResources({ stacks }: Written, say: Say): Promise<string> {
-  const documents = [...new Set(customResources(stacks).map((object) => stringify(object)))];
+  const documents = [...new Set(customResources(stacks).map((object) => dump(object)))];
   const kubeconform = await findGoTool(
     {
       name: 'kubeconform',

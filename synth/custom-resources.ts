@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { load, loadAll } from 'js-yaml';
 import type { KubernetesObject } from '../constructs/platform/custom-resources';
 import type { SynthesizedStack } from './synthesized-stack';
 import { type Block, blocks, texts } from './terraform-json';
@@ -9,7 +9,8 @@ export function customResources(stacks: readonly SynthesizedStack[], only = /./)
     .flatMap((stack) => stack.resources('helm_release'))
     .flatMap(({ config }) => texts(config['values']))
     .filter((values) => only.test(values))
-    .flatMap((values) => blocks(parse(unescaped(values))?.resources))
+    .flatMap((values) => blocks(loadAll(unescaped(values))))
+    .flatMap(({ resources }) => blocks(resources))
     .filter(({ kind }) => kind);
 }
 
@@ -26,7 +27,7 @@ export function argoApplications(stacks: readonly SynthesizedStack[]): readonly 
   return stacks
     .flatMap((stack) => texts(Object.values(stack.locals.config)))
     .filter((text) => text.startsWith('argoApplication: '))
-    .map((text) => parse(unescaped(text)));
+    .map((text) => load(unescaped(text)) as ArgoObjects);
 }
 
 /** Text as Terraform passes it on. An expression stays as it is. */

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { stringify } from 'yaml';
+import { dump } from 'js-yaml';
 import { argoCd, syncPolicy, thisCluster } from '../constructs/platform/argo-cd';
 import type { KubernetesObject } from '../constructs/platform/custom-resources';
 import { application } from '../constructs/platform/kinds/application';
@@ -62,7 +62,7 @@ function inWave(object: KubernetesObject): KubernetesObject {
 }
 
 function textOf(object: object): string {
-  return stringify(object, withoutEmpty, { lineWidth: 0, aliasDuplicateObjects: false });
+  return dump(JSON.parse(JSON.stringify(object, withoutEmpty)), { lineWidth: -1, quoteStyle: 'double' });
 }
 
 /** Kubernetes does not keep empty lists and annotations, so Argo CD would find a difference. */

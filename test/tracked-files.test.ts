@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseAllDocuments } from 'yaml';
+import { loadAll } from 'js-yaml';
+import { blocks } from '../synth/terraform-json';
 
 const root = join(__dirname, '..');
 const files = execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' })
@@ -30,12 +31,10 @@ test('no tracked file contains a token or a key', () => {
 
 /** What Git cannot have for Kubernetes. */
 const refusedIn = (text: string) =>
-  parseAllDocuments(text)
-    .map((document) => document.toJS())
-    .filter((object) => {
-      if (object?.kind === 'Secret') return object.data || object.stringData;
-      return /^external-secrets\.io\/v1(alpha|beta)/.test(object?.apiVersion);
-    })
+  blocks(loadAll(text))
+    .filter(({ apiVersion, kind, data, stringData }) =>
+      kind === 'Secret' ? data || stringData : /^external-secrets\.io\/v1(alpha|beta)/.test(String(apiVersion)),
+    )
     .map(({ apiVersion, kind }) => `${apiVersion} ${kind}`);
 
 test('no tracked manifest has a Secret with data, or a version that External Secrets no longer serves', () => {

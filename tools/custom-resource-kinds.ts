@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { parseAllDocuments } from 'yaml';
+import { loadAll } from 'js-yaml';
 import { runProgram } from '../synth/run-program';
 
 /** Fields of a store in Vault: External Secrets can read from forty other services. */
@@ -92,17 +92,19 @@ runProgram(() => {
 
 /** Reads definitions as their projects publish them, and those that have only group, kind, version and schema. */
 function definitionsIn(folder: string): readonly Definition[] {
-  return readdirSync(folder)
-    .filter((file) => /\.(json|ya?ml)$/.test(file))
-    .flatMap((file) => parseAllDocuments(readFileSync(join(folder, file), 'utf8')))
-    .map((document) => document.toJS())
-    .flatMap((one) => {
-      if (one?.schema) return one;
-      if (one?.kind !== 'CustomResourceDefinition') return [];
-      const { group, names, versions } = one.spec;
-      const { name, schema } = versions.find(({ storage }: { storage: boolean }) => storage);
-      return { group, kind: names.kind, version: name, schema: schema.openAPIV3Schema };
-    });
+  return (
+    readdirSync(folder)
+      .filter((file) => /\.(json|ya?ml)$/.test(file))
+      // biome-ignore lint/suspicious/noExplicitAny: the files of other projects have objects of any kind.
+      .flatMap((file): any[] => loadAll(readFileSync(join(folder, file), 'utf8')))
+      .flatMap((one) => {
+        if (one?.schema) return one;
+        if (one?.kind !== 'CustomResourceDefinition') return [];
+        const { group, names, versions } = one.spec;
+        const { name, schema } = versions.find(({ storage }: { storage: boolean }) => storage);
+        return { group, kind: names.kind, version: name, schema: schema.openAPIV3Schema };
+      })
+  );
 }
 
 /** `vault-pki-secret.ts` for `VaultPKISecret`. */

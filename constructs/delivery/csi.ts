@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { stringify } from 'yaml';
+import { dump } from 'js-yaml';
 import { z } from 'zod';
 import { type LocatedChart, locatedChart } from '../platform/chart';
 import { ChartRelease } from '../platform/chart-release';
@@ -91,7 +91,7 @@ export function providerClassOf({ workload: { login, namespace }, secret, source
       roleName: login.role,
       vaultAuthMountPath: login.mount,
       audience: login.audience,
-      objects: stringify(objects),
+      objects: dump(objects, { lineWidth: -1 }),
     },
   }).in(namespace);
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Release } from '@cdktf/provider-helm/lib/release';
 import { Lazy } from 'cdktf';
 import { Construct } from 'constructs';
-import { Document, Scalar, visit } from 'yaml';
+import { DEFAULT_SCALAR_STYLE_RULES, type DumpOptions, dump } from 'js-yaml';
 import { z } from 'zod';
 import { shown } from '../explain';
 import { namespace, text } from '../formats';
@@ -76,6 +76,18 @@ function isPlainObject(value: unknown): boolean {
   }
 }
 
+const style: DumpOptions = {
+  noRefs: true,
+  lineWidth: -1,
+  // Terraform may replace a token with any text.
+  forceQuotes: true,
+  quoteStyle: 'double',
+  scalarStyleRules: [
+    DEFAULT_SCALAR_STYLE_RULES.tryLongOrMultilineAsBlock,
+    ...Object.values(DEFAULT_SCALAR_STYLE_RULES),
+  ],
+};
+
 /**
  * Helm values as YAML that reviewers can read: a multi-line string keeps its lines, so that a plan shows which of them change.
  *
@@ -83,13 +95,5 @@ function isPlainObject(value: unknown): boolean {
  * `$${` with `${` and `%%{` with `%{`.
  */
 export function valuesText(values: object): string {
-  const document = new Document(values, { aliasDuplicateObjects: false });
-  visit(document, {
-    Scalar(key, node) {
-      if (key === 'key' || typeof node.value !== 'string') return;
-      // Quoted, because Terraform may replace a token with any text.
-      node.type = node.value.includes('\n') ? Scalar.BLOCK_LITERAL : Scalar.QUOTE_DOUBLE;
-    },
-  });
-  return document.toString({ lineWidth: 0 }).replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
+  return dump(values, style).replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
 }

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { stringify } from 'yaml';
+import { dump } from 'js-yaml';
 import { z } from 'zod';
 import { list, namespace } from '../formats';
 import { type LocatedChart, locatedChart } from '../platform/chart';
@@ -53,7 +53,7 @@ export class Falco extends Construct {
         },
         // Otherwise, it downloads rules and plugins when it starts, and every week.
         falcoctl: { artifact: { install: { enabled: false }, follow: { enabled: false } } },
-        customRules: { 'strongroom.yaml': stringify(rulesFile(rules, falcoExceptions(props.apiClients))) },
+        customRules: { 'strongroom.yaml': dump(rulesFile(rules, falcoExceptions(props.apiClients)), { noRefs: true }) },
         falco: {
           json_output: true,
           priority: 'notice',

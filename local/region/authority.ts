@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { regionFolder } from './namespaces';
 
 /** Files of a certificate, in PEM. */
@@ -10,40 +10,62 @@ export interface KeyPair {
   readonly key: string;
 }
 
+interface CertificateRequest {
+  /** DNS names and IP addresses. */
+  readonly names: readonly string[];
+  /** For example `/O=system:masters/CN=admin`. */
+  readonly subject: string;
+  readonly seconds: number;
+}
+
+const ofRegion = join(regionFolder, 'authority');
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
 
-/** Certificate authority of the region. */
-export function authority(): KeyPair {
-  const folder = join(regionFolder, 'authority');
+/** Certificate authority in a folder. It is created if there is none. @param folder @default - that of the region */
+export function authority(folder = ofRegion): KeyPair {
   const pair = { certificate: join(folder, 'ca.crt'), key: join(folder, 'ca.key') };
   if (!existsSync(pair.certificate)) {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const subject = ['-subj', '/CN=Strongroom region', '-days', '30'];
-    openssl(['req', '-x509', ...newKey, '-keyout', pair.key, ...subject, '-out', pair.certificate]);
+    openssl(folder, ['req', '-x509', ...newKey, '-keyout', 'ca.key', ...subject, '-out', 'ca.crt']);
   }
   return pair;
 }
 
-/**
- * Issues a certificate for servers and clients.
- *
- * @param names DNS names and IP addresses.
- * @param subject For example `/O=system:masters/CN=admin`. @default - the name of the files
- */
+/** Issues a certificate for servers and clients of the region. */
 export function issue(name: string, names: readonly string[], subject = `/CN=${name}`): KeyPair {
-  const folder = join(regionFolder, 'tls');
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const pair = { certificate: join(folder, `${name}.crt`), key: join(folder, `${name}.key`) };
-  const ca = authority();
-  const request = join(folder, `${name}.csr`);
-  const extensions = join(folder, `${name}.ext`);
-  const alternatives = names.map((one) => `${isIP(one) ? 'IP' : 'DNS'}:${one}`).join(',');
-  writeFileSync(extensions, `subjectAltName=${alternatives}\nextendedKeyUsage=serverAuth,clientAuth\n`);
-  openssl(['req', ...newKey, '-keyout', pair.key, '-subj', subject, '-out', request]);
-  const signed = ['-CA', ca.certificate, '-CAkey', ca.key, '-days', '30', '-extfile', extensions];
-  openssl(['x509', '-req', '-in', request, ...signed, '-out', pair.certificate]);
+  return sign(ofRegion, join(regionFolder, 'tls', name), { names, subject, seconds: 30 * 86_400 });
+}
+
+/** Writes `<to>.crt` and `<to>.key`, signed by the authority in `folder`. */
+export function sign(folder: string, to: string, { names, subject, seconds }: CertificateRequest): KeyPair {
+  mkdirSync(dirname(to), { recursive: true, mode: 0o700 });
+  const pair = { certificate: resolve(`${to}.crt`), key: resolve(`${to}.key`) };
+  writeFileSync(join(folder, 'index.txt'), '');
+  writeFileSync(join(folder, 'ca.cnf'), configuration(names));
+  openssl(folder, ['req', ...newKey, '-keyout', pair.key, '-subj', subject, '-out', 'request.csr']);
+  // `openssl x509` takes whole days only.
+  const ca = ['ca', '-batch', '-config', 'ca.cnf', '-name', 'ca', '-cert', 'ca.crt', '-keyfile', 'ca.key', '-notext'];
+  const after = (seconds: number) => new Date(Date.now() + seconds * 1000).toISOString().replace(/[-:T]|\.\d+/g, '');
+  const valid = ['-startdate', after(-60), '-enddate', after(seconds)];
+  openssl(folder, [...ca, ...valid, '-in', 'request.csr', '-out', pair.certificate]);
   return pair;
 }
+
+const configuration = (names: readonly string[]) => `[ca]
+database = index.txt
+new_certs_dir = .
+rand_serial = yes
+default_md = sha256
+policy = subject
+x509_extensions = extensions
+[subject]
+organizationName = optional
+commonName = supplied
+[extensions]
+subjectAltName = ${names.map((name) => `${isIP(name) ? 'IP' : 'DNS'}:${name}`).join()}
+extendedKeyUsage = serverAuth,clientAuth
+`;
 
 /**
  * Makes every container trust the authority, whatever its image trusts.
@@ -69,6 +91,6 @@ export function encoded({ certificate }: KeyPair): string {
   return readFileSync(certificate).toString('base64');
 }
 
-function openssl(args: readonly string[]): void {
-  execFileSync('openssl', args, { stdio: 'pipe' });
+function openssl(cwd: string, args: readonly string[]): void {
+  execFileSync('openssl', args, { cwd, stdio: 'pipe' });
 }

@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import type { IncomingMessage, Server } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { type KubernetesUser, userOf } from './access-entries';
+import { userOf } from './access-entries';
 import { element, Iam } from './iam';
 import { type Listener, listen } from './listen';
 
@@ -32,10 +32,6 @@ export interface KubernetesAddress {
   /** PEM. */
   readonly certificateAuthority: string;
 }
-
-/** Token of an administrator of every cluster. Only an EKS that listens on this machine only accepts it. */
-export const administratorToken = 'k8s-aws-v1.administrator';
-const administrator: KubernetesUser = { username: 'administrator', groups: ['system:masters'] };
 
 /** A collection of the EKS API: the names in its requests and answers, and the fields that AWS adds to its members. */
 interface Collection {
@@ -190,9 +186,7 @@ export class Eks {
     const token = String((spec as Json | undefined)?.['token']);
     const request = Buffer.from(token.replace('k8s-aws-v1.', ''), 'base64url').toString();
     const accessKey = /X-Amz-Credential=(\w+)/.exec(request)?.[1];
-    const isLocal = this.url.startsWith('http:');
-    const isAdministrator = isLocal && (token === administratorToken || accessKey === 'emulated');
-    const user = isAdministrator ? administrator : accessKey && userOf(this.kept, await this.iam.callerOf(accessKey));
+    const user = accessKey && userOf(this.kept, await this.iam.callerOf(accessKey));
     return { apiVersion, kind, status: user ? { authenticated: true, user } : { authenticated: false } };
   }
 

@@ -88,7 +88,7 @@ async function observe(world: World, servers: MonitoringServers, say: Say): Prom
 
 /** Lets all nodes serve a new certificate. */
 async function serve(world: World, days: number): Promise<void> {
-  await world.authority.issue(world.tlsFolder, days * DAY);
+  world.authority.issue(world.tlsFolder, days * DAY);
   for (const node of world.nodes.all) node.signal('SIGHUP');
 }
 

@@ -29,7 +29,7 @@ export const certificateExpired: Drill = {
 /** @returns how long the good one takes to be used. */
 async function expire(world: World): Promise<number> {
   const reload = async (goodSeconds?: number) => {
-    await world.authority.issue(world.tlsFolder, goodSeconds);
+    world.authority.issue(world.tlsFolder, goodSeconds);
     for (const node of world.nodes.all) node.signal('SIGHUP');
   };
   try {

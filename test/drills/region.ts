@@ -76,9 +76,9 @@ export class Region {
     const folder = join(this.world.folder, 'regions', name);
     const [tlsFolder, logFolder] = [join(folder, 'tls'), join(this.world.logFolder, name)];
     mkdirSync(logFolder, { recursive: true, mode: 0o700 });
-    this.authority = await Authority.create(join(folder, 'authority'));
+    this.authority = new Authority(join(folder, 'authority'));
     this.authority.names = release.certificate;
-    await this.authority.issue(tlsFolder);
+    this.authority.issue(tlsFolder);
     this.nodes = await VaultNodes.start({
       ...{ vault: this.vault, release, tlsFolder, logFolder, folder: join(folder, 'vault') },
       ...{ region, aws: this.aws.url },

@@ -14,7 +14,7 @@ export const runbookCertificate: Drill = {
     const look = (environment: NodeJS.ProcessEnv = {}) =>
       runbook.run('Check each node', '', { NODE: address, ...environment });
     const reload = async (seconds?: number) => {
-      await world.authority.issue(world.tlsFolder, seconds);
+      world.authority.issue(world.tlsFolder, seconds);
       for (const node of world.nodes.all) node.signal('SIGHUP');
     };
     (await look()).prints('Sealed false');
@@ -25,7 +25,7 @@ export const runbookCertificate: Drill = {
       await reload();
     }
     await until(async () => (await runbook.run('Done', '', { NODE: address })).prints('{"sealed":false}'), 30);
-    const { file } = await Authority.create(join(runbook.folder, 'other'));
+    const { file } = new Authority(join(runbook.folder, 'other'));
     (await look({ VAULT_CACERT: file })).prints('x509: certificate signed by unknown authority');
     return { happened: `Both causes were identified. ${runbook.summary()}` };
   },

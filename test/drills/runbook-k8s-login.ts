@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { type Cluster, withCluster } from './cluster';
+import { type Cluster, withCluster } from '../servers/api-server';
 import type { Drill, Observed } from './drill';
 import { withTokens } from './persona-token';
 import { roleOf, writeRole } from './role-by-hand';
@@ -21,7 +21,7 @@ export const runbookK8sLogin: Drill = {
     'Follow the runbook for a failed login with a service account: wrong audience, account or namespace, account created again, role missing, Vault not allowed to verify tokens.',
   expected: 'The answers of Vault identify each cause, and the login works after the steps of the runbook.',
   run: (world) =>
-    withCluster(world, (cluster) =>
+    withCluster(join(world.logFolder, 'kubernetes'), world.tlsFolder, (cluster) =>
       withTokens(world, ['auditor', 'security', 'admin'], async (tokens) => {
         const vault = await world.vault();
         await vault.expect('POST', `sys/auth/${METHOD}`, { body: { type: 'kubernetes' } });

@@ -173,9 +173,9 @@ export class World {
   private async startNodes(vault: Tool, key: string): Promise<void> {
     const { environment, folder, logFolder, tlsFolder } = this;
     const release = readVault(this.stack('vault-server'), key);
-    this.authority = await Authority.create(join(folder, 'authority'));
+    this.authority = new Authority(join(folder, 'authority'));
     this.authority.names = release.certificate;
-    await this.authority.issue(tlsFolder);
+    this.authority.issue(tlsFolder);
     this.version = vault.version;
     this.nodes = await VaultNodes.start({
       ...{ vault, release, tlsFolder, logFolder, folder: join(folder, 'vault') },

@@ -32,7 +32,7 @@ export class AccountRun extends VaultRun {
   privateKeys: ReadonlyMap<string, string> = new Map();
 
   static async create(): Promise<AccountRun> {
-    return new AccountRun(await Authority.create(join(runFolder, 'authority')));
+    return new AccountRun(new Authority(join(runFolder, 'authority')));
   }
 
   private constructor(readonly authority: Authority) {

@@ -52,7 +52,7 @@ export function startVault(run: AccountRun, results: Results): ListrTask[] {
       const { KeyMetadata } = await new KMSClient(awsAccess(environment)).send(key);
       const release = readVault(run.stack('vault-server'), KeyMetadata!.Arn!);
       authority.names = release.certificate;
-      await authority.issue(tlsFolder);
+      authority.issue(tlsFolder);
       const aws = run.aws!.url;
       const props = { vault, release, folder: join(folder, 'vault'), logFolder, tlsFolder, region, aws };
       run.vault = await VaultNodes.start(props);

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { Child } from '../../cli/clients/process';
 import { organization } from '../../environments/organization';
 import { workflows } from '../workflows/workflow';
@@ -92,7 +92,7 @@ export class Jobs {
 
   /** Runs a job of .gitlab-ci.yml with the login of its runner. */
   async runOnGitlab(name: string): Promise<void> {
-    const { script } = parse(readFileSync('.gitlab-ci.yml', 'utf8'))[name];
+    const { script } = (load(readFileSync('.gitlab-ci.yml', 'utf8')) as Record<string, { script: string[] }>)[name]!;
     const variables = {
       ENVIRONMENT: 'local',
       STACKS: this.runner.stacks,

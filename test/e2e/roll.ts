@@ -84,7 +84,7 @@ async function reload(run: AccountRun): Promise<string> {
   const before = await lead(nodes, root.token);
   const load = await begin(run);
   const old = await served(nodes);
-  await run.authority.issue(run.tlsFolder);
+  run.authority.issue(run.tlsFolder);
   for (const node of nodes.all) node.signal('SIGHUP');
   await until(async () => (await served(nodes)).every((print) => !old.includes(print)));
   const report = await load.stop();

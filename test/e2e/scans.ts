@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { dump } from 'js-yaml';
 import type { ListrTask } from 'listr2';
-import { stringify } from 'yaml';
 import { scans as pipelineScans, type Written } from '../../scans/scans';
 import { synthesize } from '../../synth/synthesize';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
@@ -77,7 +77,7 @@ const plantedFaults = {
   kubeconform: {
     plant: (folder) => {
       const certificate = { apiVersion: 'cert-manager.io/v1', kind: 'Certificate', metadata: { name: 'planted' } };
-      const values = stringify({ resources: [{ ...certificate, spec: { secretNamee: 'misspelled' } }] });
+      const values = dump({ resources: [{ ...certificate, spec: { secretNamee: 'misspelled' } }] });
       return plantedStack(folder, { helm_release: { planted: { name: 'planted', values: [values] } } });
     },
     finding: /secretNamee/,
@@ -93,7 +93,7 @@ const plantedFaults = {
     plant: (folder) => {
       const template = { spec: { containers: [{ name: 'planted', image: 'docker.io/hashicorp/vault:2.0.4' }] } };
       const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'planted' }, spec: { template } };
-      const planted = { name: 'planted', namespace: 'shop', chart, values: [stringify({ resources: [job] })] };
+      const planted = { name: 'planted', namespace: 'shop', chart, values: [dump({ resources: [job] })] };
       return plantedStack(folder, { helm_release: { ...rules(), planted } }, { helm });
     },
     finding: /^dev: Job-planted: planted: Set resources/,
@@ -112,7 +112,7 @@ const plantedFaults = {
       const steps = [{ run: 'echo ${{ github.event.pull_request.title }}' }];
       const jobs = { planted: { 'runs-on': 'ubuntu-24.04', steps } };
       mkdirSync(join(folder, '.github/workflows'), { recursive: true });
-      writeFileSync(join(folder, '.github/workflows/planted.yml'), stringify({ on: 'pull_request', jobs }));
+      writeFileSync(join(folder, '.github/workflows/planted.yml'), dump({ on: 'pull_request', jobs }));
       return { ...plantedStack(folder, {}), repository: folder };
     },
     finding: /potentially untrusted/,

@@ -62,7 +62,7 @@ export function tlsHandshakes(run: AccountRun, results: Results): ListrTask[] {
       }),
     ),
     results.check('TLS: who trusts another authority, or asks for another name, speaks to no node', async () => {
-      const another = (await Authority.create(join(run.folder, 'another-authority'))).pem;
+      const another = new Authority(join(run.folder, 'another-authority')).pem;
       return onEachNode(async (port) => {
         await isRefused(port, { ca: another }, ['CERT_SIGNATURE_FAILURE', 'UNABLE_TO_VERIFY_LEAF_SIGNATURE']);
         await isRefused(port, {}, ['UNABLE_TO_VERIFY_LEAF_SIGNATURE']);

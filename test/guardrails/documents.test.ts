@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { guardrails } from '../../guardrails/index';
 import { checkovConfig, type Waiver, waivers } from '../../guardrails/waivers';
 
@@ -31,6 +31,6 @@ test('Checkov skips its waived checks, and the file contains the reasons', () =>
     expires: '2027-06-30',
   };
   const config = checkovConfig([waiver, { ...waiver, rule: 'SR-S3-01' }]);
-  expect(parse(config)).toMatchObject({ framework: ['terraform_json'], 'skip-check': ['CKV_AWS_18'] });
+  expect(load(config)).toMatchObject({ framework: ['terraform_json'], 'skip-check': ['CKV_AWS_18'] });
   expect(config).toContain('# CKV_AWS_18 (platform-team, until 2027-06-30): CloudTrail records the same.\n');
 });

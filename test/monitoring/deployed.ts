@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { texts } from '../../synth/terraform-json';
 import { interpolate } from '../servers/vault-config';
@@ -42,8 +42,8 @@ interface Values {
 export function deployedMonitoring(stack: SynthesizedStack) {
   const values = stack.resources('helm_release').flatMap(({ config }) =>
     texts(config['values']).map((text): Values & { readonly namespace: string } => ({
-      ...parse(interpolate(text, (reference) => `\${${reference}}`)),
-      namespace: config['namespace'],
+      ...(load(interpolate(text, (reference) => `\${${reference}}`)) as Values),
+      namespace: String(config['namespace']),
     })),
   );
   // In other charts, `resources` are CPU and memory.

@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { ArgoCd } from '../../constructs/platform/argo-cd';
 import { Template } from '../template';
 import { releaseValues } from './release-values';
@@ -49,7 +49,7 @@ test('an application can contain only what its project allows, in one namespace,
 test('people log in by single sign-on, and can look and sync', () => {
   const { cm, rbac } = values.configs;
   expect(cm).toMatchObject({ 'admin.enabled': false, 'exec.enabled': false });
-  expect(parse(cm['oidc.config'])).toMatchObject({
+  expect(load(cm['oidc.config'])).toMatchObject({
     issuer: 'https://login.example.org',
     enablePKCEAuthentication: true,
   });

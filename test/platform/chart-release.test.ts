@@ -1,5 +1,5 @@
 import { KmsKey } from '@cdktf/provider-aws/lib/kms-key';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { ChartRelease, valuesText } from '../../constructs/platform/chart-release';
 import { Template } from '../template';
 import { releaseValues } from './release-values';
@@ -34,7 +34,7 @@ test('each line of a string is a line of the plan', () => {
 test.each(['true', '0123', '2.0', 'no: yes', '- a', '"quoted" \\ back', ' spaced ', '~', 'é\n \n\ttab'])(
   'the string %j stays a string',
   (text) => {
-    expect(parse(valuesText({ text }))).toEqual({ text });
+    expect(load(valuesText({ text }))).toEqual({ text });
   },
 );
 

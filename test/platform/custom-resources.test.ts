@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { HelmProvider } from '@cdktf/provider-helm/lib/provider';
 import { App, TerraformStack } from 'cdktf';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { type CustomResource, CustomResources } from '../../constructs/platform/custom-resources';
 import { certificate } from '../../constructs/platform/kinds/certificate';
 import { prometheusRule } from '../../constructs/platform/kinds/prometheus-rule';
@@ -27,7 +27,7 @@ const [release] = Object.values<Record<string, string>>(json.resource.helm_relea
 
 test('the chart is in the folder of the stack, with the version of the release', () => {
   const chart = resolve(folder, release!['chart']!);
-  expect(parse(readFileSync(join(chart, 'Chart.yaml'), 'utf8')).version).toBe(release!['version']);
+  expect(load(readFileSync(join(chart, 'Chart.yaml'), 'utf8'))).toHaveProperty('version', release!['version']);
   expect(existsSync(join(chart, 'templates', 'resources.tpl'))).toBe(true);
 });
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { synthesizeAll } from '../all-stacks';
 import { releaseValues } from '../platform/release-values';
 
@@ -12,7 +12,7 @@ const release = synthesizeAll()
   .map(({ config }) => config)
   .find((config) => config['name'] === 'falco')!;
 const values = releaseValues(release);
-const rules: readonly Readonly<Record<string, string>>[] = parse(values.customRules['strongroom.yaml']);
+const rules = load(values.customRules['strongroom.yaml']) as readonly Readonly<Record<string, string>>[];
 
 test('conditions use only fields and macros that Falco has', () => {
   const names = rules.flatMap(({ condition = '', macro }) => [

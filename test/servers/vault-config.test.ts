@@ -90,7 +90,7 @@ test.each([
 
 test('the names are those of the certificate that is no CA', () => {
   const { certificate } = readVault(vaultServer(values, certificates), 'arn:key');
-  expect(certificate).toEqual({ dnsNames: ['localhost', 'vault.vault.svc'], ipAddresses: ['127.0.0.1'] });
+  expect(certificate).toEqual(['localhost', 'vault.vault.svc', '127.0.0.1']);
 });
 
 test('escapes of Terraform are undone, and only references are resolved', () => {

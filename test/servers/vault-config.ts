@@ -1,6 +1,5 @@
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import type { CertificateNames } from './authority';
 
 /** The parts of the Helm release of Vault that its nodes need. */
 export interface VaultRelease {
@@ -9,7 +8,7 @@ export interface VaultRelease {
   readonly nodes: number;
   readonly image: string;
   /** Names in the certificate of the listener. */
-  readonly certificate: CertificateNames;
+  readonly certificate: readonly string[];
 }
 
 /** A Vault process in place of a pod. */
@@ -27,13 +26,13 @@ interface Values {
     readonly image: { readonly repository: string; readonly tag: string };
     readonly ha: { readonly replicas: number; readonly raft: { readonly config: string } };
   };
-  readonly resources?: readonly { readonly kind: string; readonly spec: Partial<CertificateNames> }[];
+  readonly resources?: readonly { readonly spec: Partial<Record<'dnsNames' | 'ipAddresses', readonly string[]>> }[];
 }
 
 /** Reads the release from the synthesized stack. @param keyArn ARN of the unseal key, which only Terraform knows. */
 export function readVault(stack: SynthesizedStack, keyArn: string): VaultRelease {
   const values = stack.resources('helm_release').flatMap(({ config }) => config['values'] as readonly string[]);
-  const releases = values.map((text): Values => parse(interpolate(text, () => keyArn)));
+  const releases = values.map((text) => load(interpolate(text, () => keyArn)) as Values);
   const { image, ha } = releases.find(({ server }) => server)!.server!;
   const certificates = releases.flatMap(({ resources = [] }) => resources);
   const listener = certificates.find(({ spec }) => spec.dnsNames?.includes('localhost'));
@@ -42,7 +41,7 @@ export function readVault(stack: SynthesizedStack, keyArn: string): VaultRelease
     config: ha.raft.config,
     nodes: ha.replicas,
     image: `${image.repository}:${image.tag}`,
-    certificate: { dnsNames, ipAddresses },
+    certificate: [...dnsNames, ...ipAddresses],
   };
 }
 

@@ -1,4 +1,4 @@
-import { parseAllDocuments } from 'yaml';
+import { loadAll } from 'js-yaml';
 import type { KubernetesObject } from '../../constructs/platform/custom-resources';
 import { Acl } from '../../constructs/vault/acl/acl';
 import { parse } from '../../constructs/vault/acl/parse';
@@ -15,7 +15,8 @@ const withArgoCd = environments.filter(({ gitops }) => gitops).map(({ name }) =>
 const objectsIn = (environment: string) =>
   Object.entries(files)
     .filter(([file]) => file.startsWith(`manifests/${environment}/`))
-    .flatMap(([, text]) => parseAllDocuments(text).map((document) => document.toJS()));
+    // biome-ignore lint/suspicious/noExplicitAny: each kind has a spec of its own shape.
+    .flatMap(([, text]): any[] => loadAll(text));
 const resourcesIn = (environment: string, type: string) =>
   stacks.filter((stack) => stack.environment.name === environment).flatMap((stack) => stack.resources(type));
 

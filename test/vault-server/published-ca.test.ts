@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 import { PublishedCa } from '../../constructs/vault-server/published-ca';
 import { Template } from '../template';
 
@@ -26,7 +26,7 @@ test('the publisher writes that certificate to that ConfigMap', () => {
     .resources('kubernetes_config_map_v1')
     .map(({ data }) => data as Record<string, string> | undefined)
     .find((data) => data)?.['kustomization.yaml'];
-  expect(parse(kustomization!)).toEqual({
+  expect(load(kustomization!)).toEqual({
     configMapGenerator: [{ name: 'vault-ca', namespace: 'vault', files: ['ca.crt'] }],
     secretGenerator: [],
     generatorOptions: { disableNameSuffixHash: true },

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'yaml';
+import { load } from 'js-yaml';
 
 interface Step {
   readonly id?: string;
@@ -23,10 +23,12 @@ const folder = join(__dirname, '../../.github');
 /** Jobs by their names, by the file name of the workflow. */
 export const workflows: ReadonlyMap<string, ReadonlyMap<string, Job>> = new Map(
   readdirSync(join(folder, 'workflows')).map((file) => {
-    const { jobs } = parse(readFileSync(join(folder, 'workflows', file), 'utf8'));
-    return [file, new Map(Object.entries<Job>(jobs))] as const;
+    const { jobs } = load(readFileSync(join(folder, 'workflows', file), 'utf8')) as { jobs: Record<string, Job> };
+    return [file, new Map(Object.entries(jobs))] as const;
   }),
 );
 
 /** Steps of the action that prepares each job. */
-export const setup: readonly Step[] = parse(readFileSync(join(folder, 'actions/setup/action.yml'), 'utf8')).runs.steps;
+export const setup = (
+  load(readFileSync(join(folder, 'actions/setup/action.yml'), 'utf8')) as { runs: { steps: readonly Step[] } }
+).runs.steps;

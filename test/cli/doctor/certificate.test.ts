@@ -13,7 +13,7 @@ let server: Server;
 let address: string;
 beforeAll(async () => {
   // Valid for a day.
-  await (await Authority.create(join(folder, 'authority'))).issue(folder);
+  new Authority(join(folder, 'authority')).issue(folder);
   const read = (file: string) => readFileSync(join(folder, file));
   server = createServer({ cert: read('tls.crt'), key: read('tls.key') });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -39,7 +39,7 @@ test.each([
 
 test('a certificate of another authority is a failure', async () => {
   const other = mkdtempSync(join(tmpdir(), 'certificate-'));
-  const { file } = await Authority.create(other);
+  const { file } = new Authority(other);
   const finding = await run(1, { VAULT_CACERT: file });
   expect(finding).toMatchObject({ verdict: 'failure', found: expect.stringContaining('but not trusted') });
 });

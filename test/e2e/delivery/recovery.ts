@@ -1,7 +1,7 @@
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { GetObjectCommand, ListObjectsV2Command, S3Client } from '@aws-sdk/client-s3';
+import { load } from 'js-yaml';
 import type { ListrTask } from 'listr2';
-import { parse } from 'yaml';
 import { awsAccess } from '../../../cli/clients/aws';
 import { SnapshotStore } from '../../../cli/snapshot/store';
 import type { KubernetesObject } from '../../../constructs/platform/custom-resources';
@@ -14,7 +14,9 @@ import type { Applications } from './applications';
 import { synced } from './gitops';
 
 const names = (list: string): readonly string[] =>
-  parse(list).items.map(({ metadata }: KubernetesObject) => `${metadata.namespace ?? ''}/${metadata.name}`);
+  (load(list) as { items: KubernetesObject[] }).items.map(
+    ({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`,
+  );
 
 /** The cluster is lost with all its objects and volumes. An operator types the commands of docs/disaster-recovery.md. */
 export function recovery(apps: Applications, results: Results): ListrTask[] {

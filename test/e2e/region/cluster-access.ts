@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { loadAll } from 'js-yaml';
 import type { ListrTask } from 'listr2';
-import { parseAllDocuments } from 'yaml';
 import { z } from 'zod';
 import { authority } from '../../../local/region/authority';
 import { clusterUrls } from '../../../local/region/eks';
 import { Iam, sessionVariables } from '../../../local/region/iam';
 import { ciRoleArns } from '../../../stacks/ci';
 import { nameOf, platform } from '../../../stacks/names';
+import { blocks } from '../../../synth/terraform-json';
 import { KubernetesClient } from '../../servers/kubernetes-client';
 import type { Results } from '../results';
 import { checkAdmission } from './admission';
@@ -92,8 +93,8 @@ async function clusterAs({ environment }: RegionRun, roleArn: string): Promise<K
 /** Of all that a release has put into the cluster, as Helm keeps it. */
 function hasSecretValue(release: string): boolean {
   const { manifest }: { manifest: string } = JSON.parse(gunzipSync(Buffer.from(release, 'base64')).toString());
-  return parseAllDocuments(manifest).some(
-    (document) => document.get('kind') === 'Secret' && (document.has('data') || document.has('stringData')),
+  return blocks(loadAll(manifest)).some(
+    (document) => document['kind'] === 'Secret' && ('data' in document || 'stringData' in document),
   );
 }
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { administratorToken, Eks } from '../../../local/region/eks';
+import { Eks } from '../../../local/region/eks';
 import { useAws } from '../../cli/use-aws';
 
 const asked: URLSearchParams[] = [];
@@ -138,10 +138,7 @@ const reviewed = async (token: string) => {
   return status.user ?? status;
 };
 
-test('keys of the account administer a cluster, and other tokens are rejected', async () => {
-  const administrator = { username: 'administrator', groups: ['system:masters'] };
-  expect(await reviewed(token('emulated'))).toEqual(administrator);
-  expect(await reviewed(administratorToken)).toEqual(administrator);
+test('tokens without an access entry are rejected', async () => {
   for (const other of ['eyJhbGciOiJSUzI1NiJ9', 'k8s-aws-v1.bm9uZQ', token('ASIA1')]) {
     expect(await reviewed(other)).toEqual({ authenticated: false });
   }
