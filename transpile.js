@@ -1,20 +1,66 @@
 // Preloaded by every program here: runs TypeScript without checking its types, and without source maps.
-// A synthesis takes half the time that it takes with @swc-node/register, which loads the compiler of TypeScript for its options.
-const { setFlagsFromString } = require('node:v8');
-const { transformSync } = require('@swc/core');
-const { addHook } = require('pirates');
+// It keeps compiled code in ~/.cache/strongroom/compiled, by the digest of its source. Node 20 has no such cache.
+const { hash } = require('node:crypto');
+const { mkdirSync, readFileSync, renameSync, writeFileSync } = require('node:fs');
+const Module = require('node:module');
+const { homedir } = require('node:os');
+const { dirname, join, relative } = require('node:path');
+const { deserialize, serialize, setFlagsFromString } = require('node:v8');
+const { Script } = require('node:vm');
 
+const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'strongroom/compiled');
+const compilers = hash(
+  'sha1',
+  `${process.version} ${require('@swc/core/package.json').version} ${readFileSync(__filename)}`,
+);
 const options = {
   swcrc: false,
   module: { type: 'commonjs' },
   jsc: { target: 'es2022', parser: { syntax: 'typescript' } },
 };
-addHook((code, filename) => transformSync(code, { ...options, filename }).code, { exts: ['.ts'] });
+const uncached = [];
 
-// Two thirds of each file of CDKTF and its providers are a source map, which Node would parse and keep.
-addHook((code) => code.split('\n//# sourceMappingURL=', 1)[0], {
-  matcher: (filename) => /node_modules.@?cdktf.(?!node_modules)/.test(filename),
-  ignoreNodeModules: false,
+function load(module, file, toJavaScript) {
+  const filename = relative(__dirname, file);
+  const content = readFileSync(file);
+  // Two thirds of each file of CDKTF and its providers are a source map.
+  const map = content.lastIndexOf('\n//# sourceMappingURL=');
+  const source = map < 0 ? content : content.subarray(0, map);
+  const entry = join(cache, hash('sha1', `${compilers} ${filename} ${hash('sha1', source)}`));
+  const { code = Module.wrap(toJavaScript(String(source))), cachedData } = read(entry);
+  const script = new Script(code, { filename, cachedData });
+  if (!cachedData) uncached.push({ entry, code, script });
+  const inner = Object.assign((id) => module.require(id), Module.createRequire(file));
+  script.runInThisContext().call(module.exports, module.exports, inner, module, file, dirname(file));
+}
+
+function read(entry) {
+  try {
+    return deserialize(readFileSync(entry));
+  } catch {
+    return {};
+  }
+}
+
+const loadJavaScript = require.extensions['.js'];
+require.extensions['.js'] = (module, file) =>
+  /node_modules.(@cdktf.provider-|cdktf\b|zod\b.*cjs$|js-yaml)/.test(file)
+    ? load(module, file, String)
+    : loadJavaScript(module, file);
+require.extensions['.ts'] = (module, filename) =>
+  load(module, filename, (source) => require('@swc/core').transformSync(source, { ...options, filename }).code);
+
+// At the end, because V8 compiles a function when it is first called.
+process.on('exit', () => {
+  try {
+    for (const { entry, code, script } of uncached) {
+      mkdirSync(cache, { recursive: true, mode: 0o700 });
+      writeFileSync(`${entry}.${process.pid}`, serialize({ code, cachedData: script.createCachedData() }));
+      renameSync(`${entry}.${process.pid}`, entry);
+    }
+  } catch {
+    // The program also works without a cache.
+  }
 });
 
 // CDKTF takes the whole stack for each of its tokens, of which there are a hundred thousand, and shows none of them here.

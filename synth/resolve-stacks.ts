@@ -55,10 +55,15 @@ function resolve(scope: TerraformStack, value: Json, preparing: boolean): Json {
 /** CDKTF searches every text and every key for tokens, several times. So it only gets the values that can have one. */
 function resolveTokens(value: unknown, options: ResolveOptions): unknown {
   if (typeof value === 'string' && hasNoToken(value)) return value;
+  if (value === undefined || typeof value === 'boolean') return value;
+  // A list token is a list of one text or number.
+  if (Array.isArray(value) && value.every((item) => isBlock(item) || (typeof item === 'string' && hasNoToken(item)))) {
+    return value.map((item) => resolveTokens(item, options)).filter((item) => item !== undefined);
+  }
   if (!isPlainObject(value) || !Object.keys(value).every(hasNoToken)) return Tokenization.resolve(value, options);
   const resolved: Json = {};
-  for (const [key, item] of Object.entries(value)) {
-    const result = resolveTokens(item, options);
+  for (const key in value) {
+    const result = resolveTokens(value[key], options);
     if (result !== undefined) resolved[key] = result;
   }
   return resolved;

@@ -141,11 +141,9 @@ function writeStack(stack: TerraformStack, file: Block, manifest: Manifest): voi
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (!isBlock(value)) return value;
-  return Object.fromEntries(
-    Object.keys(value)
-      .sort()
-      .map((key) => [key, sorted(value[key])]),
-  );
+  const result: Record<string, unknown> = {};
+  for (const key of Object.keys(value).sort()) result[key] = sorted(value[key]);
+  return result;
 }
 
 /** Removes the files of a stack that no longer exists. Otherwise, scanners would check them too. */

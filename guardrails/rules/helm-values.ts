@@ -7,10 +7,18 @@ import { blocks, type Leaf, leaves, texts } from '../../synth/terraform-json';
  *
  * @returns undefined if all of `values` is an expression, which only Terraform can evaluate, or if it is not YAML.
  */
-export function helmValues(release: SynthesizedElement): readonly Leaf[] | undefined {
-  // Several rules need the values, and parsing YAML is slow.
-  if (!parsed.has(release)) parsed.set(release, parse(release));
-  return parsed.get(release);
+export function helmValues({ config }: SynthesizedElement): readonly Leaf[] | undefined {
+  const values = texts(config['values']);
+  if (values.some((text) => text.startsWith('${'))) return undefined;
+  const set = blocks(config['set']).map(({ name, value }) => {
+    const path = String(name);
+    return { path, name: path.slice(path.lastIndexOf('.') + 1), value };
+  });
+  try {
+    return [...values.flatMap(parse), ...set];
+  } catch {
+    return undefined;
+  }
 }
 
 /** Every value in the configuration of an element, including the values of a Helm release. */
@@ -19,18 +27,10 @@ export function settings(element: SynthesizedElement): readonly Leaf[] {
   return element.type === 'helm_release' ? [...own, ...(helmValues(element) ?? [])] : own;
 }
 
-const parsed = new WeakMap<SynthesizedElement, readonly Leaf[] | undefined>();
+/** Parsing YAML is slow. Several rules need the same text, and environments share half of their texts. */
+const parsed = new Map<string, readonly Leaf[]>();
 
-function parse({ config }: SynthesizedElement): readonly Leaf[] | undefined {
-  const values = texts(config['values']);
-  if (values.some((text) => text.startsWith('${'))) return undefined;
-  const set = blocks(config['set']).map(({ name, value }) => {
-    const path = String(name);
-    return { path, name: path.slice(path.lastIndexOf('.') + 1), value };
-  });
-  try {
-    return [...values.flatMap((text) => loadAll(text)).flatMap(leaves), ...set];
-  } catch {
-    return undefined;
-  }
+function parse(text: string): readonly Leaf[] {
+  if (!parsed.has(text)) parsed.set(text, loadAll(text).flatMap(leaves));
+  return parsed.get(text)!;
 }
