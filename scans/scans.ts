@@ -1,7 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { dump } from 'js-yaml';
 import { Terraform } from '../cli/clients/terraform';
 import { imagesOf } from '../cli/list';
@@ -12,9 +21,10 @@ import { findGoTool } from '../local/go-tool';
 import { LeftOut, type Say } from '../local/progress';
 import { findPythonTool } from '../local/python-tool';
 import { findCheckov, findTerraform, type MissingTool, output, type Tool } from '../local/toolchain';
-import { customResources, unescaped } from '../synth/custom-resources';
+import { argoApplications, customResources, unescaped } from '../synth/custom-resources';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { checkPods, checkRules } from './admission';
+import { nativeSyntax } from './native-syntax';
 import { needsDownload, runTool } from './tool';
 
 /** What is scanned. */
@@ -74,10 +84,15 @@ async function findTrivy(): Promise<Tool | MissingTool> {
 
 const serious = ['--quiet', '--severity', 'HIGH,CRITICAL', '--exit-code', '1'] as const;
 
-async function scanConfiguration({ outdir, stacks }: Written): Promise<string> {
-  // The checks that are part of Trivy are pinned with it.
-  await runTool(await findTrivy(), ['config', ...serious, '--skip-check-update', outdir]);
-  return `${stacks.length} stacks`;
+async function scanConfiguration({ stacks }: Written): Promise<string> {
+  const files = stacks.map((stack) => [`${stack.name}/main.tf`, nativeSyntax(stack)]).filter(([, text]) => text);
+  await withFiles(Object.fromEntries(files), async (paths, folder) => {
+    // Trivy accepts a file that it cannot parse.
+    await runTool(await findTerraform(), ['fmt', '-no-color', ...paths]);
+    // The checks that are part of Trivy are pinned with it.
+    await runTool(await findTrivy(), ['config', ...serious, '--skip-check-update', folder]);
+  });
+  return `${files.length} stacks with resources of AWS`;
 }
 
 interface CheckovReport {
@@ -102,8 +117,15 @@ async function runCheckov({ outdir }: Written, say: Say): Promise<string> {
 const customResourceSchemas =
   'https://raw.githubusercontent.com/datreeio/CRDs-catalog/7b1e26ef9deea49293714d204c1a2270aab1178f/{{.Group}}/{{.ResourceKind}}_{{.ResourceAPIVersion}}.json';
 
+/** The kinds of constraints are our own, and gator checks them. For the load balancer controller, the catalog has an older version. */
+const notInCatalog = ['constraints.gatekeeper.sh/v1beta1', 'elbv2.k8s.aws/v1beta1'];
+
 async function checkCustomResources({ stacks }: Written, say: Say): Promise<string> {
-  const documents = [...new Set(customResources(stacks).map((object) => dump(object)))];
+  const objects = [
+    ...customResources(stacks),
+    ...argoApplications(stacks).flatMap(({ resources }) => resources),
+  ].filter(({ apiVersion }) => !notInCatalog.includes(String(apiVersion)));
+  const documents = [...new Set(objects.map((object) => dump(object)))];
   const kubeconform = await findGoTool(
     {
       name: 'kubeconform',
@@ -193,14 +215,18 @@ async function checkWorkflows({ repository }: Written, say: Say): Promise<string
   return `${workflows.length} workflows`;
 }
 
-async function withFiles<T>(files: Readonly<Record<string, string>>, work: (paths: readonly string[]) => Promise<T>) {
+async function withFiles<T>(
+  files: Readonly<Record<string, string>>,
+  work: (paths: readonly string[], folder: string) => Promise<T>,
+) {
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-scan-'));
   try {
     const paths = Object.entries(files).map(([name, text]) => {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), text);
       return join(folder, name);
     });
-    return await work(paths);
+    return await work(paths, folder);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -1,6 +1,7 @@
 import { runProgram } from '../../synth/run-program';
 import { suggestion } from '../../synth/suggestion';
 import { checkAccount } from './account';
+import { checkWorkflow } from './check-workflow';
 import { allApplications, withoutOperators } from './delivery/settings';
 import { checkInRegion } from './in-region';
 import { wholePlatform } from './platform/settings';
@@ -18,12 +19,14 @@ runProgram(async () => {
     delivery: async () =>
       (await checkInRegion('delivery', results, env, allApplications)) ||
       checkInRegion('delivery', results, env, withoutOperators),
+    check: () => checkWorkflow(results, env),
   };
   const [known, wanted] = [Object.keys(parts), process.argv.slice(2)];
   const unknown = wanted.find((name) => !known.includes(name));
   if (unknown) throw new Error(`The run has no part '${unknown}'. ${suggestion(unknown, known)}`);
   prepareRunFolder();
-  for (const name of wanted.length > 0 ? wanted : known) {
+  // `check` repeats `npm test` and the scans of `account`.
+  for (const name of wanted.length > 0 ? wanted : known.filter((name) => name !== 'check')) {
     await parts[name]!().catch((error: Error) => results.failures.push(error.message));
   }
   results.end();
