@@ -22,7 +22,7 @@ export function rowsOf(markdown: string): readonly Row[] {
 export function changed(given: unknown, path: string, value: unknown): unknown {
   const [first = '', ...rest] = path.split('.');
   const copy =
-    Array.isArray(given) || (!given && /^\d+$/.test(first)) ? [...((given as []) ?? [])] : { ...(given as object) };
+    Array.isArray(given) || (!given && /^\d+$/.test(first)) ? [...((given as []) || [])] : { ...(given as object) };
   const inner = (copy as Record<string, unknown>)[first];
   return Object.assign(copy, { [first]: rest.length > 0 ? changed(inner, rest.join('.'), value) : value });
 }

@@ -166,6 +166,8 @@ async function rotate(apps: Applications): Promise<string> {
     const role = await run.root.read(path);
     restore.set(path, Object.fromEntries(['username', ...Object.keys(change)].map((key) => [key, role[key]])));
     await run.root.write(path, { ...restore.get(path), ...change });
+    // As docs/delivery.md says for a new schedule.
+    if ('rotation_schedule' in change) await run.root.expect('POST', path.replace('static-roles', 'rotate-role'));
   }
   try {
     // They still have leases of an hour.
