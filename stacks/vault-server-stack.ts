@@ -72,7 +72,11 @@ export class VaultServerStack extends EnvironmentStack {
     new PublishedCa(this, 'published-ca', {
       namespace,
       kubectlImage: imageName(locateImage(images.kubectl, environment.images)),
-      clientNamespaces: [...Object.keys(environment.namespaces), ...operators.filter((name) => name === csiDriver)],
+      clientNamespaces: [
+        ...Object.keys(environment.namespaces),
+        ...operators.filter((name) => name === csiDriver),
+        ...(environment.monitoring ? [platform.monitoringNamespace] : []),
+      ],
     });
     const server = new VaultServer(this, 'server', {
       chart: chartFor(environment, charts.vault),

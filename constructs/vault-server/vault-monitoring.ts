@@ -1,10 +1,8 @@
-import { RoleBindingV1 } from '@cdktf/provider-kubernetes/lib/role-binding-v1';
-import { RoleV1 } from '@cdktf/provider-kubernetes/lib/role-v1';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { namespace, notEmpty, url } from '../formats';
 import { ComponentMonitoring } from '../monitoring/component-monitoring';
-import { blackboxExporter, operatorAccount } from '../monitoring/names';
+import { blackboxExporter } from '../monitoring/names';
 import type { CustomResource } from '../platform/custom-resources';
 import { probe } from '../platform/kinds/probe';
 import { serviceMonitor } from '../platform/kinds/service-monitor';
@@ -21,7 +19,7 @@ export interface VaultMonitoringProps {
   readonly nodes: 3 | 5;
   /** Schedule of the snapshots: minute, hours, `*`, `*` and days of the week. */
   readonly snapshotSchedule: string;
-  /** Namespace of Prometheus. It needs the label of Vault's clients. */
+  /** Namespace of Prometheus. It needs the label of Vault's clients, and the published CA. */
   readonly stackNamespace: string;
   /** URL of docs/alerts.md. */
   readonly alertsPage: string;
@@ -47,19 +45,9 @@ export class VaultMonitoring extends Construct {
       stackNamespace,
       alertsPage,
       alerts: [...vaultAlerts({ namespace, nodes }), ...snapshotAlerts({ namespace, schedule: snapshotSchedule })],
-      targets: [metrics(namespace), certificates(props)],
+      // The operator ignores a monitor without its CA. Only in its own namespace does it notice when the CA arrives or changes.
+      targets: [metrics(namespace).in(stackNamespace), certificates(props)],
       dashboard: vaultDashboard({ namespace, nodes }),
-    });
-    // The operator writes the CA into the configuration of Prometheus.
-    const metadata = { name: operatorAccount, namespace };
-    const role = new RoleV1(this, 'CaRole', {
-      metadata,
-      rule: [{ apiGroups: [''], resources: ['configmaps'], resourceNames: [publishedCaName], verbs: ['get'] }],
-    });
-    new RoleBindingV1(this, 'CaRoleBinding', {
-      metadata,
-      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: role.metadata.name },
-      subject: [{ kind: 'ServiceAccount', name: operatorAccount, namespace: stackNamespace }],
     });
   }
 }
@@ -68,6 +56,7 @@ export class VaultMonitoring extends Construct {
 function metrics(namespace: string): CustomResource {
   return serviceMonitor(releaseName, {
     jobLabel: 'app.kubernetes.io/name',
+    namespaceSelector: { matchNames: [namespace] },
     selector: { matchLabels: { 'vault-internal': 'true' } },
     endpoints: [
       {
