@@ -1,14 +1,13 @@
 // Preloaded by every program here: runs TypeScript without checking its types, and without source maps.
-// It keeps compiled code in ~/.cache/strongroom/compiled, by the digest of its source. Node 20 has no such cache.
+// It keeps compiled code in node_modules/.cache/strongroom, by the digest of its source. Node 20 has no such cache.
 const { hash } = require('node:crypto');
-const { mkdirSync, readFileSync, renameSync, writeFileSync } = require('node:fs');
+const { mkdirSync, readFileSync, statSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
-const { homedir } = require('node:os');
 const { dirname, join, relative } = require('node:path');
 const { deserialize, serialize, setFlagsFromString } = require('node:v8');
 const { Script } = require('node:vm');
 
-const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'strongroom/compiled');
+const cache = join(__dirname, 'node_modules/.cache/strongroom');
 const compilers = hash(
   'sha1',
   `${process.version} ${require('@swc/core/package.json').version} ${readFileSync(__filename)}`,
@@ -24,19 +23,24 @@ function load(module, file, toJavaScript) {
   const filename = relative(__dirname, file);
   const content = readFileSync(file);
   // Two thirds of each file of CDKTF and its providers are a source map.
-  const map = content.lastIndexOf('\n//# sourceMappingURL=');
+  const map = file.endsWith('.ts') ? -1 : content.lastIndexOf('\n//# sourceMappingURL=');
   const source = map < 0 ? content : content.subarray(0, map);
   const entry = join(cache, hash('sha1', `${compilers} ${filename} ${hash('sha1', source)}`));
-  const { code = Module.wrap(toJavaScript(String(source))), cachedData } = read(entry);
+  const { code = Module.wrap(toJavaScript(String(source)).replace(/^#!.*/, '')), cachedData } = read(entry);
   const script = new Script(code, { filename, cachedData });
   if (!cachedData) uncached.push({ entry, code, script });
-  const inner = Object.assign((id) => module.require(id), Module.createRequire(file));
+  // CDKTF loads the hundred files of archiver, which only an asset in a ZIP file needs.
+  const required = (id) => (id === 'archiver' ? (...args) => module.require(id)(...args) : module.require(id));
+  const inner = Object.assign(required, Module.createRequire(file));
   script.runInThisContext().call(module.exports, module.exports, inner, module, file, dirname(file));
 }
 
 function read(entry) {
   try {
-    return deserialize(readFileSync(entry));
+    const content = readFileSync(entry);
+    // V8 crashes on damaged code.
+    const [digest, data] = [content.subarray(0, 40), content.subarray(40)];
+    return String(digest) === hash('sha1', data) ? deserialize(data) : {};
   } catch {
     return {};
   }
@@ -53,10 +57,12 @@ require.extensions['.ts'] = (module, filename) =>
 // At the end, because V8 compiles a function when it is first called.
 process.on('exit', () => {
   try {
+    // With sudo, it would leave files that the owner cannot delete.
+    if (statSync(__dirname).uid !== process.geteuid()) return;
     for (const { entry, code, script } of uncached) {
-      mkdirSync(cache, { recursive: true, mode: 0o700 });
-      writeFileSync(`${entry}.${process.pid}`, serialize({ code, cachedData: script.createCachedData() }));
-      renameSync(`${entry}.${process.pid}`, entry);
+      mkdirSync(cache, { recursive: true });
+      const data = serialize({ code, cachedData: script.createCachedData() });
+      writeFileSync(entry, Buffer.concat([Buffer.from(hash('sha1', data)), data]));
     }
   } catch {
     // The program also works without a cache.

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Script } from 'node:vm';
-import { FAILSAFE_SCHEMA, loadAll } from 'js-yaml';
+import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { z } from 'zod';
 import { pageOf } from '../access/markdown';
 import { accessReport } from '../access/report';
@@ -100,7 +100,7 @@ function answersIn(file: string): Partial<Answers> {
 /** Every value is a text, so that an account ID keeps its zeros. */
 function yamlIn(file: string) {
   try {
-    return loadAll(readFileSync(file, 'utf8'), { schema: FAILSAFE_SCHEMA })[0] ?? {};
+    return load(readFileSync(file, 'utf8'), { schema: FAILSAFE_SCHEMA });
   } catch (error) {
     throw new Error(`${file} is not valid YAML: ${(error as Error).message.split('\n', 1)[0]}`);
   }

@@ -1,12 +1,13 @@
 import { z } from 'zod';
 
 /** What is wrong with a value: a sentence for each field, such as `cidr: '10.0.0.1/16' has host bits. Use 10.0.0.0/16.` */
-export function mistakesIn(schema: z.ZodType, value: unknown): readonly string[] {
+export function mistakesIn(schema: z.ZodType, value: unknown, at: readonly string[] = []): readonly string[] {
   // Most schemas see few values. To compile a parser for each takes longer than it saves.
   const { error } = schema.safeParse(value, { reportInput: true, error: sentence, jitless: true });
-  const issues = (error?.issues ?? [])
+  if (!error) return [];
+  const issues = error.issues
     .flatMap(inside)
-    .map(({ code, path, message }) => ({ code, field: path.join('.'), message }));
+    .map(({ code, path, message }) => ({ code, field: [...at, ...path].join('.'), message }));
   // A text also has a length, so that zod may call a text too long that has to be a list.
   const mistyped = new Set(issues.filter(({ code }) => code === 'invalid_type').map(({ field }) => field));
   return issues

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { loadAll } from 'js-yaml';
+import { parseAllDocuments } from 'yaml';
 import { Terraform } from '../cli/clients/terraform';
 import { logFolder } from '../cli/run-stacks';
 import { LeftOut } from '../local/progress';
@@ -48,12 +48,13 @@ export async function podsOfCharts(stacks: readonly SynthesizedStack[], director
   });
   return releases.flatMap(({ name, namespace }) => {
     const { after = '' } = output_changes[name] as { readonly after?: string };
-    return loadAll(after).flatMap((document) => podOf(document, namespace));
+    // js-yaml refuses duplicate keys and indentation that Helm accepts.
+    return parseAllDocuments(after).flatMap((document) => podOf(document.toJS(), namespace));
   });
 }
 
 /** The pod of a workload, or nothing. */
-function podOf(object: unknown, namespace: string): readonly Block[] {
+function podOf(object: Block | null, namespace: string): readonly Block[] {
   const { kind, metadata, spec } = (object ?? {}) as { kind?: string; metadata?: { name: string }; spec?: Workload };
   const template = spec?.jobTemplate?.spec.template ?? spec?.template;
   if (!kind || !template?.spec) return [];

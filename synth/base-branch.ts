@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SynthesizedStack } from './synthesized-stack';
@@ -35,6 +35,8 @@ export function stacksAt(ref: string): readonly SynthesizedStack[] {
     if (status !== 0) throw new Error(`'${ref}' cannot be checked out: ${stderr.trim()}`);
     execFileSync('tar', ['-xf', 'files.tar'], { cwd: folder });
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+    // The loader must fit the installed packages.
+    copyFileSync(join(root, 'transpile.js'), join(folder, 'transpile.js'));
     return synthesizeIn(folder, ref);
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -47,7 +49,10 @@ function synthesizeIn(checkout: string, ref: string): readonly SynthesizedStack[
   const env = { ...process.env, CDKTF_OUTDIR: outdir };
   const { status, stderr } = spawnSync(program, { shell: true, cwd: checkout, env, encoding: 'utf8' });
   if (status !== 0) {
-    const [reason] = stderr.trim().split('\n');
+    const missing = /Cannot find module '([^.].*?)'/.exec(stderr)?.[1];
+    const reason = missing
+      ? `it needs the package ${missing}. Remove packages in a later pull request.`
+      : stderr.trim().split('\n')[0];
     throw new Error(`'${ref}' cannot be synthesized, so there is nothing to compare with: ${reason}`);
   }
   return stacksIn(outdir);

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { AssetType, TerraformAsset } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
+import { mistakesIn } from '../explain';
 import { kubernetesName, namespace } from '../formats';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 import { ChartRelease, helmReleaseName } from './chart-release';
@@ -86,13 +87,11 @@ export abstract class ResourceSet extends Construct {
         `${this.node.path}: ${keyOf(removed)}: External Secrets no longer serves v1beta1. Use external-secrets.io/v1.`,
       );
     }
-    const byKey = <Part>(part: (resource: CustomResource) => Part) =>
-      Object.fromEntries(added.map((one) => [keyOf(one), part(one)]));
-    checkProps(
-      this,
-      z.strictObject(byKey(({ schema }) => z.strictObject({ name: kubernetesName, spec: schema }))),
-      byKey(({ name, spec }) => ({ name, spec })),
-    );
+    const mistakes = added.flatMap((one) => [
+      ...mistakesIn(kubernetesName, one.name, [keyOf(one), 'name']),
+      ...mistakesIn(one.schema, one.spec, [keyOf(one), 'spec']),
+    ]);
+    if (mistakes.length > 0) throw new Error(mistakes.map((one) => `${this.node.path}: ${one}`).join('\n'));
     for (const resource of added) {
       this.added.set(keyOf(resource), resource);
       this.objects.push(resource.object);

@@ -6,7 +6,9 @@ test('a monitor that needs a ConfigMap is in the only namespace where the operat
   const monitors = customResources(stacks).filter(
     ({ apiVersion, spec }) => apiVersion === 'monitoring.coreos.com/v1' && JSON.stringify(spec).includes('"configMap"'),
   );
-  expect(monitors.map(({ metadata }) => metadata)).toEqual([{ name: 'vault', namespace: 'monitoring' }]);
+  expect(monitors).toMatchObject([
+    { metadata: { namespace: 'monitoring' }, spec: { namespaceSelector: { matchNames: ['vault'] } } },
+  ]);
   const roles = stacks
     .flatMap((stack) => stack.resources('kubernetes_role_v1'))
     .map(({ config }) => config['metadata']);

@@ -16,3 +16,7 @@ test('a commit that does not exist or cannot be synthesized is one sentence', ()
     /cannot be synthesized, so there is nothing to compare with: dev: network.cidr: wrong$/,
   );
 });
+
+test('a package that only the other commit needs is named', () => {
+  expect(() => stacksAt(commitWith('main.ts', "import 'left-pad';"))).toThrow('it needs the package left-pad.');
+});
