@@ -16,6 +16,8 @@ export async function listen(listener?: Listener): Promise<{ readonly server: Se
   if (listener) {
     const { address, tls } = listener;
     const server = createTlsServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) });
+    // Otherwise, Node can close an idle connection just when the API server uses it for a login.
+    server.keepAliveTimeout = 0;
     await once(server.listen(443, address), 'listening');
     return { server, url: `https://${address}` };
   }
