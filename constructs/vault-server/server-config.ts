@@ -34,7 +34,11 @@ export function serverConfig(props: ServerConfigProps): string {
         attributes: { region: seal.region, kms_key_id: seal.keyArn },
       },
       { type: 'service_registration', label: 'kubernetes' },
-      { type: 'telemetry', attributes: { prometheus_retention_time: '24h', disable_hostname: true } },
+      // A new leader counts its tokens after up to two periods: 20 minutes by default. Vault counts less often if that is slow.
+      {
+        type: 'telemetry',
+        attributes: { prometheus_retention_time: '24h', disable_hostname: true, usage_gauge_period: '2m' },
+      },
       // Vault's defaults, made explicit: they limit password guessing.
       {
         type: 'user_lockout',

@@ -43,7 +43,11 @@ test('the listener’s telemetry block opens metrics on standby nodes, not the t
   expect(config()).toMatch(
     /listener "tcp" \{[\s\S]*telemetry \{\n {4}unauthenticated_metrics_access = true\n {2}\}\n\}/,
   );
-  expect(block(config(), '\ntelemetry')).toEqual(['  prometheus_retention_time = "24h"', '  disable_hostname = true']);
+  expect(block(config(), '\ntelemetry')).toEqual([
+    '  prometheus_retention_time = "24h"',
+    '  disable_hostname = true',
+    '  usage_gauge_period = "2m"',
+  ]);
 });
 
 test('leases are shorter than Vault’s default of 32 days', () => {
