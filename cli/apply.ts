@@ -49,11 +49,15 @@ export async function apply(name: string, parts: readonly string[], options: App
   const allowed = (stack: SynthesizedStack, plan: Plan) => refuseLosses(stack, plan, options.approve);
   if (saved) await checkAll(wanted, saved, allowed);
   const applied: string[] = [];
+  const inits = new Map<SynthesizedStack, Promise<void>>();
   const done = await runStacks(wanted, 'apply', async (terraform, stack, progress) => {
-    await terraform.init(stack);
+    const init = (one: SynthesizedStack) => inits.get(one) ?? inits.set(one, terraform.init(one)).get(one)!;
+    await init(stack);
     const applyPlan = async (plan: Plan) => {
       allowed(stack, plan);
       if (plan.applyable === false) return 'no changes';
+      // An apply mostly waits, so the next stacks get their providers meanwhile. Each reports a failure when its turn comes.
+      for (const next of wanted) if (next.dependencies.includes(stack.name)) init(next).catch(() => {});
       await terraform.applyPlanned(stack, progress);
     };
     const file = saved?.get(stack.name);

@@ -119,7 +119,7 @@ export class Deployment {
     return undefined;
   }
 
-  /** Resolves when only the lifecycle rules of the buckets are left, which the AWS provider watches for a minute. */
+  /** Resolves when only the lifecycle rules of the buckets are left, which the AWS provider watches for a minute, and the policy after each. */
   private bootstrap(say: Say): Promise<undefined> {
     const stack = this.stacks.find(({ part }) => part === 'bootstrap')!;
     const rules = stack.resources('aws_s3_bucket_lifecycle_configuration');
@@ -127,7 +127,7 @@ export class Deployment {
       const onLine = (line: string) => {
         say(line);
         const [, done, all] = /^(\d+) of (\d+) done$/.exec(line) ?? [];
-        if (Number(done) === Number(all) - rules.length) resolve(undefined);
+        if (Number(done) === Number(all) - 2 * rules.length) resolve(undefined);
       };
       this.bootstrapped = this.strongroom(onLine, 'bootstrap', this.environment.name, '--yes');
       this.bootstrapped.then(resolve, reject);
