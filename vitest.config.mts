@@ -3,6 +3,8 @@ import { defineConfig } from 'vitest/config';
 const shared = {
   // Without it, CDKTF takes a stack trace for each token, which doubles the CPU time of the tests.
   execArgv: ['-r', './transpile.js'],
+  // With the user's folder of charts, the stacks would be other ones.
+  env: { STRONGROOM_CHARTS: '' },
   globals: true,
   restoreMocks: true,
   testTimeout: 60_000,
