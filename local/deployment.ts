@@ -119,7 +119,7 @@ export class Deployment {
     return undefined;
   }
 
-  /** Resolves when only the lifecycle rules of the buckets are left, which the AWS provider watches for a minute, and the policy after each. */
+  /** Does not wait for the last two resources of each bucket: its lifecycle rules, which take a minute, and then its policy. */
   private bootstrap(say: Say): Promise<undefined> {
     const stack = this.stacks.find(({ part }) => part === 'bootstrap')!;
     const rules = stack.resources('aws_s3_bucket_lifecycle_configuration');

@@ -21,7 +21,7 @@ interface CertificateRequest {
 const ofRegion = join(regionFolder, 'authority');
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
 
-/** Certificate authority in a folder. It is created if there is none. @param folder @default - that of the region */
+/** Returns the certificate authority in `folder`, and creates it if it is missing. */
 export function authority(folder = ofRegion): KeyPair {
   const pair = { certificate: join(folder, 'ca.crt'), key: join(folder, 'ca.key') };
   if (!existsSync(pair.certificate)) {

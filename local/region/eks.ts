@@ -173,6 +173,7 @@ export class Eks {
       });
     }
     if (method === 'POST' && path.length === 2 && path[1] === 'node-groups') {
+      // The AWS provider has checked the fields.
       await this.props.createNodes?.(posted as unknown as NodeGroup);
     }
     const deleted = method === 'DELETE' && path.length === 1 ? this.kept.get(key(path)) : undefined;
