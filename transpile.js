@@ -77,3 +77,5 @@ Error.captureStackTrace = (target, below) => {
 
 // Node 20 optimizes functions so early that a synthesis spends a quarter of its time on it. Later versions wait longer by default.
 if (process.version.startsWith('v20.')) setFlagsFromString('--interrupt-budget=675840');
+// Most objects of a synthesis live until its end. While the heap is small, V8 collects garbage often and finds little.
+setFlagsFromString('--semi-space-growth-factor=16');

@@ -53,19 +53,23 @@ export async function apply(name: string, parts: readonly string[], options: App
   const done = await runStacks(wanted, 'apply', async (terraform, stack, progress) => {
     const init = (one: SynthesizedStack) => inits.get(one) ?? inits.set(one, terraform.init(one)).get(one)!;
     await init(stack);
-    const applyPlan = async (plan: Plan) => {
-      allowed(stack, plan);
-      if (plan.applyable === false) return 'no changes';
+    const onProgress = (done: number) => {
+      progress(done);
       // An apply mostly waits, so the next stacks get their providers meanwhile. Each reports a failure when its turn comes.
       for (const next of wanted) if (next.dependencies.includes(stack.name)) init(next).catch(() => {});
-      await terraform.applyPlanned(stack, progress);
+    };
+    const applyPlan = async (plan: Plan) => {
+      allowed(stack, plan);
+      return plan.applyable !== false && terraform.applyPlanned(stack, onProgress).then(() => true);
     };
     const file = saved?.get(stack.name);
-    const nothing = await (file
-      ? applyReviewed(terraform, stack, file, applyPlan)
-      : terraform.withPlan(stack, applyPlan));
+    let changed: boolean;
+    if (file) changed = await applyReviewed(terraform, stack, file, applyPlan);
+    // No plan of a disposable environment is refused, and reading one takes seconds.
+    else if (environment.disposable) changed = await terraform.apply(stack, onProgress);
+    else changed = await terraform.withPlan(stack, applyPlan);
     applied.push(stack.name);
-    return nothing;
+    return changed ? undefined : 'no changes';
   });
   if (!done) {
     throw new Error(
@@ -104,8 +108,8 @@ async function applyReviewed(
   terraform: Terraform,
   stack: SynthesizedStack,
   file: Uint8Array,
-  applyPlan: (plan: Plan) => Promise<string | undefined>,
-): Promise<string | undefined> {
+  applyPlan: (plan: Plan) => Promise<boolean>,
+): Promise<boolean> {
   let reviewed: Plan | undefined;
   try {
     return await terraform.withPlan(

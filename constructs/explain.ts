@@ -1,9 +1,17 @@
 import { z } from 'zod';
 
+const parsing = {
+  reportInput: true,
+  error: sentence,
+  // Most schemas see few values. To compile a parser for each takes longer than it saves.
+  jitless: true,
+  // zod would add it to each copy of this object, which makes V8 slow.
+  async: false,
+};
+
 /** What is wrong with a value: a sentence for each field, such as `cidr: '10.0.0.1/16' has host bits. Use 10.0.0.0/16.` */
 export function mistakesIn(schema: z.ZodType, value: unknown, at: readonly string[] = []): readonly string[] {
-  // Most schemas see few values. To compile a parser for each takes longer than it saves.
-  const { error } = schema.safeParse(value, { reportInput: true, error: sentence, jitless: true });
+  const { error } = schema.safeParse(value, parsing);
   if (!error) return [];
   const issues = error.issues
     .flatMap(inside)

@@ -14,7 +14,11 @@ export type PropSchemas<Props> = { readonly [Name in keyof Props]-?: z.ZodType<P
  * @throws Error with a line for each mistake: construct path, prop, value, what is allowed.
  */
 export function checkProps(construct: IConstruct, schema: z.ZodType, props: unknown): void {
-  const mistakes = mistakesIn(schema, props);
+  refuse(construct, mistakesIn(schema, props));
+}
+
+/** @throws Error with a line for each mistake, if there is one. */
+export function refuse(construct: IConstruct, mistakes: readonly string[]): void {
   if (mistakes.length > 0) throw new Error(mistakes.map((one) => `${construct.node.path}: ${one}`).join('\n'));
 }
 

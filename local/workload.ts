@@ -19,13 +19,12 @@ export interface Reader {
 /** Finds the first workload of a tenant that logs in by its service account, and a secret that its policy lets it read. */
 export function findReader(stacks: readonly SynthesizedStack[]): Reader {
   const roles = stacks.flatMap((stack) => stack.resources('vault_kubernetes_auth_backend_role'));
+  const secrets = declaredSecrets(stacks);
   for (const { acl, logins } of principalsOf(stacks)) {
     const role = roles.find(({ config }) =>
       logins.some(({ at }) => at.endsWith(`/role/${config['role_name']}`)),
     )?.config;
-    const secret = declaredSecrets(stacks).find(
-      ({ mount, name }) => acl.decide({ op: 'read', path: `${mount}/data/${name}` }).allowed,
-    );
+    const secret = secrets.find(({ mount, name }) => acl.decide({ op: 'read', path: `${mount}/data/${name}` }).allowed);
     const at = logins.find((login) => login.at.endsWith(`/role/${role?.['role_name']}`))?.at;
     if (!role || !secret || !at) continue;
     return {

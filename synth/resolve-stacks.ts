@@ -7,7 +7,6 @@ import {
   type TerraformStack,
   Tokenization,
 } from 'cdktf';
-import { deepMerge } from 'cdktf/lib/util';
 import { type Block, isBlock } from './terraform-json';
 
 type Json = Record<string, unknown>;
@@ -34,12 +33,21 @@ export function resolveStacks(stacks: readonly TerraformStack[]): readonly Block
     const outputs = {};
     const json: Json = { '//': { metadata, outputs } };
     for (const element of elementsOf(stack)) {
-      deepMerge(metadata, resolve(stack, element.toMetadata(), false));
-      deepMerge(json, resolved.get(element));
-      if (TerraformOutput.isTerraformOutput(element)) deepMerge(outputs, nested(element));
+      merge(metadata, resolve(stack, element.toMetadata(), false));
+      merge(json, resolved.get(element)!);
+      if (TerraformOutput.isTerraformOutput(element)) merge(outputs, nested(element));
     }
     return json;
   });
+}
+
+/** Merges objects and joins lists. Unlike CDKTF's `deepMerge`, it does not copy what only `source` has. */
+function merge(target: Json, source: Json): void {
+  for (const [key, value] of Object.entries(source)) {
+    const there = target[key];
+    if (isBlock(there) && isBlock(value)) merge(there, value);
+    else target[key] = Array.isArray(there) && Array.isArray(value) ? [...there, ...value] : value;
+  }
 }
 
 function elementsOf(stack: TerraformStack): readonly TerraformElement[] {
@@ -55,7 +63,7 @@ function resolve(scope: TerraformStack, value: Json, preparing: boolean): Json {
 /** CDKTF searches every text and every key for tokens, several times. So it only gets the values that can have one. */
 function resolveTokens(value: unknown, options: ResolveOptions): unknown {
   if (typeof value === 'string' && hasNoToken(value)) return value;
-  if (value === undefined || typeof value === 'boolean') return value;
+  if (value === undefined || typeof value === 'boolean' || Number.isSafeInteger(value)) return value;
   // A list token is a list of one text or number.
   if (Array.isArray(value) && value.every((item) => isBlock(item) || (typeof item === 'string' && hasNoToken(item)))) {
     return value.map((item) => resolveTokens(item, options)).filter((item) => item !== undefined);

@@ -47,6 +47,7 @@ const providers = ['aws', 'helm', 'kubernetes', 'vault'] as const;
 /** Runs Terraform in the folders of stacks. */
 export class Terraform {
   private readonly configuration: string;
+  private installed: Promise<unknown> = Promise.resolve();
 
   /**
    * @param env Variables for Terraform. Of this process's variables it gets none that configure AWS, Terraform, Vault, Kubernetes or Helm.
@@ -65,7 +66,7 @@ export class Terraform {
    * @throws Error if the stack or its state needs a provider that is not one of ours.
    */
   async init(stack: Stack): Promise<void> {
-    await this.run(stack, ['init', '-input=false']).catch((error: Error) => {
+    await this.install(stack).catch((error: Error) => {
       const missing = /provider (\S+)\s+was\s+not\s+found/.exec(String(error.cause))?.[1];
       if (!missing || providers.some((name) => missing === `${registry}/${name}`)) throw error;
       throw new Error(
@@ -75,25 +76,28 @@ export class Terraform {
     });
   }
 
+  /** Terraform does not lock its plugin cache, so only one stack at a time may use it. */
+  private install(stack: Stack, ...options: readonly string[]): Promise<string> {
+    const installing = this.installed.then(() => this.run(stack, ['init', '-input=false', ...options]));
+    if ('TF_PLUGIN_CACHE_DIR' in pluginCache()) this.installed = installing.catch(() => {});
+    return installing;
+  }
+
   /** Checks a stack against the schemas of its providers. Needs no login and no state. */
   async validate(stack: Stack): Promise<void> {
-    await this.run(stack, ['init', '-input=false', '-backend=false']);
+    await this.install(stack, '-backend=false');
     await this.run(stack, ['validate']);
   }
 
-  /** @param options For `terraform apply`. @default - none */
-  async apply(stack: Stack, progress: Progress = () => {}, ...options: readonly string[]): Promise<void> {
+  /** @param options For `terraform apply`. @default - none @returns whether anything changed */
+  async apply(stack: Stack, progress: Progress = () => {}, ...options: readonly string[]): Promise<boolean> {
     const command = ['apply', '-auto-approve', '-input=false', ...options] as const;
-    await this.run(stack, command, counter(/: Creation complete after/, progress));
+    return !/^No changes\./m.test(await this.run(stack, command, counter(progress)));
   }
 
   /** @param options For `terraform destroy`. @default - none */
   async destroy(stack: Stack, progress: Progress = () => {}, ...options: readonly string[]): Promise<void> {
-    await this.run(
-      stack,
-      ['destroy', '-auto-approve', '-input=false', ...options],
-      counter(/: Destruction complete after/, progress),
-    );
+    await this.run(stack, ['destroy', '-auto-approve', '-input=false', ...options], counter(progress));
   }
 
   /**
@@ -153,8 +157,7 @@ export class Terraform {
 
   /** Applies the plan of {@link plan} or {@link withPlan}. */
   async applyPlanned(stack: Stack, progress: Progress = () => {}): Promise<void> {
-    const done = /: (Creation|Modifications|Destruction|Import) complete/;
-    await this.run(stack, ['apply', '-input=false', planFile], counter(done, progress));
+    await this.run(stack, ['apply', '-input=false', planFile], counter(progress));
   }
 
   /** @throws Error with the last lines of Terraform's output. Its `cause` is the whole output. */
@@ -265,9 +268,9 @@ function pluginCache(): NodeJS.ProcessEnv {
   return { TF_PLUGIN_CACHE_DIR: folder, TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE: 'true' };
 }
 
-function counter(pattern: RegExp, progress: Progress): (line: string) => void {
+function counter(progress: Progress): (line: string) => void {
   let done = 0;
   return (line) => {
-    if (pattern.test(line)) progress(++done);
+    if (/: (Creation|Modifications|Destruction|Import) complete/.test(line)) progress(++done);
   };
 }

@@ -38,6 +38,8 @@ export class CertManager extends Construct {
         webhook: {
           podDisruptionBudget,
           replicaCount: 3,
+          // It starts within a second, and the rest of a first deployment waits for it.
+          readinessProbe: { initialDelaySeconds: 1, periodSeconds: 2, failureThreshold: 7 },
           resources: sized('20m', '64Mi'),
         },
         cainjector: { podDisruptionBudget, replicaCount: 2, resources: sized('20m', '256Mi') },

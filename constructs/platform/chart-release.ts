@@ -88,6 +88,9 @@ const style: DumpOptions = {
   ],
 };
 
+/** YAML by JSON. Writing YAML is slow, and environments share half of their values. */
+const written = new Map<string, string>();
+
 /**
  * Helm values as YAML that reviewers can read: a multi-line string keeps its lines, so that a plan shows which of them change.
  *
@@ -95,5 +98,7 @@ const style: DumpOptions = {
  * `$${` with `${` and `%%{` with `%{`.
  */
 export function valuesText(values: object): string {
-  return dump(values, style).replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
+  const json = JSON.stringify(values);
+  if (!written.has(json)) written.set(json, dump(values, style));
+  return written.get(json)!.replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
 }

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { AssetType, TerraformAsset } from 'cdktf';
+import { TerraformAsset, TerraformStack } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { mistakesIn } from '../explain';
 import { kubernetesName, namespace } from '../formats';
-import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
+import { checkProps, instanceOf, newId, type PropSchemas, refuse } from '../props';
 import { ChartRelease, helmReleaseName } from './chart-release';
 
 export interface KubernetesObject {
@@ -91,7 +91,7 @@ export abstract class ResourceSet extends Construct {
       ...mistakesIn(kubernetesName, one.name, [keyOf(one), 'name']),
       ...mistakesIn(one.schema, one.spec, [keyOf(one), 'spec']),
     ]);
-    if (mistakes.length > 0) throw new Error(mistakes.map((one) => `${this.node.path}: ${one}`).join('\n'));
+    refuse(this, mistakes);
     for (const resource of added) {
       this.added.set(keyOf(resource), resource);
       this.objects.push(resource.object);
@@ -116,12 +116,8 @@ export class CustomResources extends ResourceSet {
     super(scope, newId(scope, id));
     checkProps(this, schema, props);
     this.add(...props.resources);
-    const chart = new TerraformAsset(this, 'Chart', {
-      path: join(__dirname, 'custom-resources-chart'),
-      type: AssetType.DIRECTORY,
-    });
     new ChartRelease(this, 'Release', {
-      chart: { chart: `./${chart.path}`, version: '1.0.0' },
+      chart: { chart: `./${chartOf(TerraformStack.of(this)).path}`, version: '1.0.0' },
       name: props.name,
       namespace: props.namespace,
       values: { resources: this.objects },
@@ -129,6 +125,13 @@ export class CustomResources extends ResourceSet {
       wait: false,
     });
   }
+}
+
+/** All releases of a stack use one copy of the chart. */
+function chartOf(stack: TerraformStack): TerraformAsset {
+  const name = 'custom-resources-chart';
+  const chart = stack.node.tryFindChild(name);
+  return chart instanceof TerraformAsset ? chart : new TerraformAsset(stack, name, { path: join(__dirname, name) });
 }
 
 function keyOf({ kind, name, namespace }: CustomResource): string {

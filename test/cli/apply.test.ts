@@ -43,7 +43,7 @@ test('a role without access to the cluster cannot begin to apply stacks that nee
   expect(terraform.calls()).toEqual([]);
   expect(await apply(['local', 'network'], { role: 'administrator' })).toMatchObject({ status: 0 });
   expect(await apply(['local', 'platform'])).toMatchObject({ status: 0 });
-  const once = ['init', 'plan', 'show', 'apply'];
+  const once = ['init', 'apply'];
   expect(terraform.calls().map(({ args }) => args[0])).toEqual([...once, ...once]);
 }, 120_000);
 
@@ -73,3 +73,15 @@ test('if somebody else applies the same stack, one sentence says who, and how to
   expect(stderr).toMatch(/local-seal: ann@laptop is working on it and has locked its state\. .* force-unlock 4f2a, /);
   expect(stderr).toContain('Applied no stacks of 1.');
 }, 120_000);
+
+test.each([
+  ['local', '123456789012'],
+  ['dev', '333344445555'],
+])(
+  'a stack of %s without changes says so',
+  async (name, account) => {
+    fakeTerraform(folder, { show: ['{"applyable":false}', 0], apply: ['No changes. Your infrastructure matches', 0] });
+    expect((await apply([name, 'seal'], { account })).stderr).toContain(`${name}-seal: no changes`);
+  },
+  120_000,
+);

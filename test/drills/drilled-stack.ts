@@ -75,8 +75,8 @@ export class DrilledStack {
   }
 
   /** @throws Error with what Terraform says. */
-  apply(): Promise<void> {
-    return this.terraform.apply(this);
+  async apply(): Promise<void> {
+    await this.terraform.apply(this);
   }
 
   destroy(): Promise<void> {

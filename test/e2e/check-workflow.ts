@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { Child } from '../../cli/clients/process';
 import { workflows } from '../workflows/workflow';
+import { runStep } from './jobs';
 import { type Results, Skip } from './results';
 import { runFolder } from './run-folder';
 
@@ -14,16 +14,10 @@ export async function checkWorkflow(results: Results, env: NodeJS.ProcessEnv): P
     scripts.map((script) =>
       results.check(`check workflow: ${script}`, async (say) => {
         if (script.includes('go install')) throw new Skip('it would install Trivy into your home folder');
-        const lines: string[] = [];
-        const onLine = (line: string) => {
-          lines.push(line);
-          say(line);
-        };
-        const code = await new Child({ name: script, command: ['bash', '-e', '-c', script], env, logFile, onLine })
-          .exitCode;
+        const { code, lastLines } = await runStep(script, env, logFile, say);
         if (code === 3 && script.includes('strongroom scan'))
-          throw new Skip(`No findings, but ${lines.at(-1)} See ${logFile}.`);
-        if (code !== 0) throw new Error(lines.slice(-40).join('\n'));
+          throw new Skip(`No findings, but ${lastLines.at(-1)} See ${logFile}.`);
+        if (code !== 0) throw new Error(lastLines.join('\n'));
         return undefined;
       }),
     ),

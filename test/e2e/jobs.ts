@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { Child } from '../../cli/clients/process';
 import { organization } from '../../environments/organization';
+import type { Say } from '../../local/progress';
 import { workflows } from '../workflows/workflow';
 import type { Github } from './github';
 
@@ -115,16 +116,21 @@ export class Jobs {
     });
   }
 
-  /** As GitHub runs a step. */
-  private async shell(script: string, env: NodeJS.ProcessEnv): Promise<void> {
-    const lines: string[] = [];
-    const code = await new Child({
-      name: script,
-      command: ['bash', '-e', '-c', script],
-      env: { ...process.env, CDKTF_OUTDIR: join(this.runner.folder, 'cdktf.out'), ...this.runner.env, ...env },
-      logFile: join(this.runner.folder, 'pipelines.log'),
-      onLine: (line) => lines.push(line),
-    }).exitCode;
-    if (code !== 0) throw new Error(`${script.trim()}\nended with ${code}: ${lines.slice(-40).join('\n')}`);
+  private async shell(script: string, variables: NodeJS.ProcessEnv): Promise<void> {
+    const { folder } = this.runner;
+    const env = { ...process.env, CDKTF_OUTDIR: join(folder, 'cdktf.out'), ...this.runner.env, ...variables };
+    const { code, lastLines } = await runStep(script, env, join(folder, 'pipelines.log'));
+    if (code !== 0) throw new Error(`${script.trim()}\nended with ${code}: ${lastLines.join('\n')}`);
   }
+}
+
+/** Runs a script as GitHub runs a step. */
+export async function runStep(script: string, env: NodeJS.ProcessEnv, logFile: string, say?: Say) {
+  const lines: string[] = [];
+  const onLine = (line: string) => {
+    lines.push(line);
+    say?.(line);
+  };
+  const { exitCode } = new Child({ name: script, command: ['bash', '-e', '-c', script], env, logFile, onLine });
+  return { code: await exitCode, lastLines: lines.slice(-40) };
 }

@@ -50,3 +50,13 @@ test('a provider that only the state needs is not installed, and the error names
     'dev-vault: its state needs the provider registry.terraform.io/attacker/evil, which no stack of this program uses.',
   );
 });
+
+test('only one stack at a time writes to the plugin cache, also after a failure', async () => {
+  vi.stubEnv('STRONGROOM_PROVIDER_MIRROR', '');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const script = '#!/bin/sh\necho start >> inits\nsleep 0.3\necho end >> inits\nexit 1\n';
+  writeFileSync(join(folder, 'terraform'), script, { mode: 0o755 });
+  const terraform = new Terraform({ PATH: `${folder}:${process.env['PATH']}` }, folder);
+  await Promise.allSettled(['dev-seal', 'dev-network'].map((name) => terraform.init({ name, directory: folder })));
+  expect(readFileSync(join(folder, 'inits'), 'utf8')).toBe('start\nend\nstart\nend\n');
+});
