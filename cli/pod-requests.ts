@@ -1,9 +1,6 @@
 import { helmValues } from '../guardrails/rules/helm-values';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 
-/** Values with the number of pods, where it is not `replicaCount` beside their size. */
-const replicas: Readonly<Record<string, string>> = { controllerManager: 'replicas', server: 'server.ha.replicas' };
-
 /** What the scheduler reserves on nodes. */
 export interface PodRequests {
   readonly cores: number;
@@ -16,12 +13,20 @@ export function podRequests(stack: SynthesizedStack): PodRequests {
   for (const release of stack.resources('helm_release')) {
     const values = new Map(helmValues(release)?.map(({ path, value }) => [path, String(value)]));
     for (const [path, value] of values) {
-      const [, part = '', resource] = /^(?:([\w-]+)\..*)?resources\.requests\.(cpu|memory)$/.exec(path) ?? [];
-      const pods = values.get(replicas[part] ?? `${part && `${part}.`}replicaCount`) ?? 1;
-      if (resource) total[resource as keyof typeof total] += Number(pods) * quantity(value);
+      const [, part = '', resource] = /^(.*\.)?resources\.requests\.(cpu|memory)$/.exec(path) ?? [];
+      if (resource) total[resource as keyof typeof total] += podsOf(part, values) * quantity(value);
     }
   }
   return { cores: total.cpu, memoryGiB: total.memory / 2 ** 30 };
+}
+
+/** Returns the nearest number of pods above a container. @param part Its path, with a dot at the end. */
+function podsOf(part: string, values: ReadonlyMap<string, string>): number {
+  const pods = ['replicas', 'replicaCount', 'ha.replicas'].map((name) => values.get(part + name)).find(Boolean);
+  if (pods) return Number(pods);
+  const above = part.replace(/[^.]*\.$/, '');
+  // The number at the top is for the main program of a chart. Only Gatekeeper has the size of that elsewhere.
+  return above || part === 'controllerManager.' ? podsOf(above, values) : 1;
 }
 
 const units: Readonly<Record<string, number>> = { m: 1 / 1000, '': 1, Mi: 2 ** 20, Gi: 2 ** 30 };

@@ -20,6 +20,8 @@ export function text(form: RegExp | ((value: string) => boolean), rule: string) 
 
 export const notEmpty = text(/\S/, 'a text. Write at least one character.');
 
+export const variableName = text(/^[A-Za-z_]\w*$/, 'the name of an environment variable. Write it as API_KEY.');
+
 export const accountId = text(/^\d{12}$/, 'an AWS account ID. Write its 12 digits.');
 
 export const cidr = text(isCidr, 'an IPv4 CIDR block with all host bits zero. Write it as 10.0.0.0/16.');

@@ -18,14 +18,14 @@ export class AdmissionStack extends EnvironmentStack {
       chart: chartFor(environment, charts.gatekeeper),
       kubectlImage: imageName(locateImage(images.kubectl, environment.images)),
       enforcement,
-      allowedImages: [...platformFolders(environment), ...environment.admission.registries.map((one) => `${one}/*`)],
+      allowedImages: allowedImages(environment),
       nodeAgentNamespaces: environment.cluster.nodeAgentNamespaces,
     });
   }
 }
 
-/** Folders of registries with the images of the platform, as `docker.io/hashicorp/*`. */
-function platformFolders({ cluster, images: source }: Environment): readonly string[] {
+/** Folders of registries with the images of the platform and of applications, as `docker.io/hashicorp/*`. */
+export function allowedImages({ admission, cluster, images: source }: Environment): readonly string[] {
   const ofCharts = Object.values(charts).flatMap((chart): Image[] =>
     Object.values('images' in chart ? chart.images : {}),
   );
@@ -33,5 +33,6 @@ function platformFolders({ cluster, images: source }: Environment): readonly str
   const names = [...Object.values(images), ...ofCharts, autoscaler].map(
     (image) => locateImage(image, source).repository,
   );
-  return [...new Set(names.map((name) => name.replace(/[^/]+$/, '*')))].sort();
+  const ofPlatform = [...new Set(names.map((name) => name.replace(/[^/]+$/, '*')))].sort();
+  return [...ofPlatform, ...admission.registries.map((one) => `${one}/*`)];
 }

@@ -6,9 +6,11 @@ import { SecretStore } from '../constructs/delivery/external-secrets';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
 import { argoCd } from '../constructs/platform/argo-cd';
+import { refuse } from '../constructs/props';
 import type { Workload } from '../constructs/vault/workload';
 import type { Environment } from '../environments/environment';
-import { unknownNamespace } from './object-owners';
+import { isKnownNamespace, unknownNamespace } from './object-owners';
+import { checkPods } from './refused-pods';
 
 /** Programs that bring secrets and applications into the cluster, by namespace, with the port of their metrics. */
 export const operatorPorts = {
@@ -24,7 +26,7 @@ export type Operator = keyof typeof operatorPorts;
  * What the deliveries of tenants need from the platform. An environment has only the operators that it uses.
  *
  * @param ofTenants All constructs of its tenants.
- * @throws Error for a workload in a namespace that the environment does not have.
+ * @throws Error for a workload in a namespace that the environment does not have, and for pods that could not start there.
  */
 export function needsOfDeliveries(given: Environment, ofTenants: readonly IConstruct[]) {
   // Without Argo CD, its applications do not exist.
@@ -36,10 +38,23 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
   for (const one of inPods) {
     const { namespace } = one.workload;
     if (!Object.hasOwn(namespaces, namespace)) throw new Error(unknownNamespace(one, namespace, given.name));
+    if (one instanceof Delivery && one.by instanceof SecretStore && !exists(one.by.login)) {
+      refuse(one, [
+        `by: Argo CD would create the store '${one.by.name}'. Add gitops to environments/${given.name}.ts, or use another store.`,
+      ]);
+    }
     const callsVault = one instanceof Delivery ? one.by === 'agent' : one.callsVault;
     if (callsVault) namespaces[namespace] = { ...namespaces[namespace]!, vault: true };
   }
   const stores = ofTenants.filter((one) => one instanceof SecretStore).filter(({ login }) => exists(login));
+  for (const store of stores) {
+    const { namespace } = store.login;
+    if (!isKnownNamespace(namespace, given)) throw new Error(unknownNamespace(store, namespace, given.name));
+  }
+  checkPods(
+    given,
+    inPods.filter((one) => one instanceof Deployment),
+  );
   const uses = (way: Delivery['by']) => inPods.some((one) => one instanceof Delivery && one.by === way);
   const used: Readonly<Record<Operator, boolean>> = {
     [vaultSecretsOperator.namespace]: uses('operator'),

@@ -28,6 +28,12 @@ const withinMonitoring: Connections = {
 /** Redis and the repository server. */
 const withinArgoCd: Connections = { namespaces: [argoCd], ports: [6379, 8081] };
 
+/** HTTPS to any address, and the ports of these URLs. */
+function toInternet(...urls: readonly (string | undefined)[]): Connections {
+  const ports = urls.flatMap((url) => (url ? Number(new URL(url).port) || (url.startsWith('http:') ? 80 : 443) : []));
+  return { cidrs: ['0.0.0.0/0'], ports: [...new Set([443, ...ports])] };
+}
+
 /** Address of the Service `kubernetes`, as a /32 block. */
 export function apiServerCidr({ cluster }: Environment): string {
   return subnetOf(cluster.serviceCidr, 32 - Number(cluster.serviceCidr.split('/')[1]), 1);
@@ -42,7 +48,7 @@ export function platformNamespaces(environment: Environment, operators: readonly
   const fromPrometheus = (port: number): readonly Connections[] =>
     monitoring ? [{ namespaces: [platform.monitoringNamespace], ports: [port] }] : [];
   // The APIs of AWS have changing addresses.
-  const toAws: Connections = { cidrs: ['0.0.0.0/0'], ports: [443] };
+  const toAws = toInternet();
   // Programs of the stack `operations`, by namespace, with the port of their metrics.
   const operations = Object.entries({
     ...(autoscaledGroups(environment).length > 0 && { [platform.autoscalerNamespace]: 8085 }),
@@ -80,7 +86,7 @@ export function platformNamespaces(environment: Environment, operators: readonly
         owner,
         ingress: [withinArgoCd, ...fromPrometheus(operatorPorts[argoCd])],
         // The Git server and the identity provider have changing addresses.
-        egress: [withinArgoCd, toApiServer, { cidrs: ['0.0.0.0/0'], ports: [443] }],
+        egress: [withinArgoCd, toApiServer, toInternet(gitops.repository, environment.logins.oidc?.discoveryUrl)],
       },
     }),
     ...(admission.enforcement !== 'off' && {
@@ -113,7 +119,7 @@ export function platformNamespaces(environment: Environment, operators: readonly
           // Kubelets, which know how full volumes are.
           { cidrs: Object.values(subnetPlan(network.cidr, network.availabilityZones).private), ports: [10250] },
           // Slack and mail servers have changing addresses.
-          { cidrs: ['0.0.0.0/0'], ports: [443, 587] },
+          toInternet(monitoring.routes.mailServer && `smtp://${monitoring.routes.mailServer.server}`),
           ...metricsPorts.flatMap(([name, port]) => (port ? [{ namespaces: [name], ports: [port] }] : [])),
         ],
       },

@@ -17,10 +17,7 @@ const withPlatformSecrets: readonly string[] = [externalSecrets, argoCd, platfor
  * @param ofTenants All constructs of the tenants.
  * @returns A sentence for each mistake.
  */
-export function misplacedObjects(
-  { name: environment, namespaces }: Environment,
-  ofTenants: readonly IConstruct[],
-): string[] {
+export function misplacedObjects(environment: Environment, ofTenants: readonly IConstruct[]): string[] {
   const mistakes = new Set<string>();
   const owners = new Map<string, IConstruct>();
   const claim = (what: string, owner: IConstruct) => {
@@ -40,12 +37,17 @@ export function misplacedObjects(
       }
       if (!namespace) continue;
       claim(`namespace '${namespace}'`, TerraformStack.of(set));
-      if (!Object.hasOwn(namespaces, namespace) && !withPlatformSecrets.includes(namespace)) {
-        mistakes.add(unknownNamespace(set, namespace, environment));
+      if (!isKnownNamespace(namespace, environment)) {
+        mistakes.add(unknownNamespace(set, namespace, environment.name));
       }
     }
   }
   return [...mistakes];
+}
+
+/** Whether tenants can have objects there. */
+export function isKnownNamespace(namespace: string, { namespaces }: Environment): boolean {
+  return Object.hasOwn(namespaces, namespace) || withPlatformSecrets.includes(namespace);
 }
 
 export function unknownNamespace({ node }: IConstruct, namespace: string, environment: string): string {

@@ -44,6 +44,9 @@ export class PlatformStack extends EnvironmentStack {
 
     const planAccess = new PlanAccess(this, 'plan-access', { group: planGroup });
     const ownNamespaces = platformNamespaces(environment, operators);
+    const taken = Object.keys(ownNamespaces).find((name) => Object.hasOwn(environment.namespaces, name));
+    if (taken)
+      throw new Error(`${environment.name}: namespaces.${taken}: The platform has this namespace. Use another name.`);
     const namespaces = new Map<string, RestrictedNamespace>();
     for (const [name, props] of [
       ...Object.entries(ownNamespaces),

@@ -4,6 +4,7 @@ import type { Construct } from 'constructs';
 import { ArgoApplication } from '../constructs/delivery/argo-application';
 import { receiverKeys } from '../constructs/monitoring/alert-routes';
 import { imageName, locateImage } from '../constructs/platform/image';
+import { Workload } from '../constructs/vault/workload';
 import type { Environment } from '../environments/environment';
 import { images } from '../environments/versions';
 import type { Tenant } from '../tenants/tenant';
@@ -43,7 +44,10 @@ export class TenantStack extends EnvironmentStack {
       for (const one of this.node.children) if (one instanceof ArgoApplication) this.node.tryRemoveChild(one.node.id);
     }
     const has = (type: typeof IamRole | typeof Release) => this.node.findAll().some((node) => node instanceof type);
-    if (has(Release)) helmProvider(this, environment);
-    if (has(IamRole) || has(Release)) awsProvider(this, environment);
+    // Helm also has to remove the last delivery to a workload.
+    const canReceive = (one: unknown) => one instanceof Workload && Object.hasOwn(namespaces, one.namespace);
+    const inCluster = has(Release) || (!environment.disposable && this.node.findAll().some(canReceive));
+    if (inCluster) helmProvider(this, environment);
+    if (has(IamRole) || inCluster) awsProvider(this, environment);
   }
 }

@@ -47,23 +47,28 @@ export class Gitops extends Construct {
       role: 'external-secrets-operator',
     });
     this.kv.grantReadBelow(platform, 'platform');
-    if (!url) return;
-    const store = new SecretStore(platform, 'vault-backend-cluster', ['argocd', 'monitoring']);
+    if (!url && alertReceivers.length === 0) return;
+    const store = new SecretStore(platform, 'vault-backend-cluster', [
+      ...(url ? ['argocd'] : []),
+      ...(alertReceivers.length > 0 ? ['monitoring'] : []),
+    ]);
     const copy = (source: Source, secret: PlatformSecret) =>
       addResources(platform, ...platformSecret(store, source, secret));
-    copy(argocd.source, {
-      namespace: 'argocd',
-      name: 'repository',
-      labels: { 'argocd.argoproj.io/secret-type': 'repository' },
-      fields: { username: 'repository_username', password: 'repository_password' },
-      data: { type: 'git', url },
-    });
-    copy(argocd.source, {
-      namespace: 'argocd',
-      name: 'webhook',
-      labels: { 'app.kubernetes.io/part-of': 'argocd' },
-      fields: { secret: 'webhook_secret' },
-    });
+    if (url) {
+      copy(argocd.source, {
+        namespace: 'argocd',
+        name: 'repository',
+        labels: { 'argocd.argoproj.io/secret-type': 'repository' },
+        fields: { username: 'repository_username', password: 'repository_password' },
+        data: { type: 'git', url },
+      });
+      copy(argocd.source, {
+        namespace: 'argocd',
+        name: 'webhook',
+        labels: { 'app.kubernetes.io/part-of': 'argocd' },
+        fields: { secret: 'webhook_secret' },
+      });
+    }
     if (alertReceivers.length === 0) return;
     const { source } = this.kv.secret('platform/alertmanager', {
       fields: Object.fromEntries(alertReceivers.map((key) => [key, asked])),

@@ -111,7 +111,11 @@ export function review(
     losses: facts([
       ...removed.map(
         ({ environment, part }) =>
-          [environment.name, part, 'is no longer in the program, and continues to exist'] as const,
+          [
+            environment.name,
+            part,
+            'is no longer in the program, and continues to exist. Destroy it first: docs/destroy.md',
+          ] as const,
       ),
       ...inResources(lossOf),
       ...inDeliveries('losses'),

@@ -18,6 +18,7 @@ export const externalSecretsAlerts = [
       'See the message of `kubectl -n {{ $labels.exported_namespace }} describe secretstore {{ $labels.name }}`: ' +
       '[When a secret does not arrive](gitops.md#when-a-secret-does-not-arrive).',
   },
+  // It fires for each single copy, so sync errors and the share of good copies have panels, and no alerts.
   {
     name: 'ExternalSecretNotReady',
     severity: 'warning',

@@ -2,9 +2,9 @@ import { TerraformStack } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { shown } from '../explain';
-import { dnsLabel, text } from '../formats';
-import { type CustomResource, CustomResources } from '../platform/custom-resources';
-import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
+import { dnsLabel, variableName } from '../formats';
+import { type CustomResource, CustomResources, ResourceSet } from '../platform/custom-resources';
+import { checkProps, instanceOf, newId, type PropSchemas, refuse } from '../props';
 import { checkArgument } from '../vault/arguments';
 import type { Duration } from '../vault/duration';
 import type { PkiKey } from '../vault/engines/pki-key';
@@ -92,7 +92,7 @@ export class Delivery extends Construct {
     if (by === 'csi') addResources(workload, providerClassOf(this));
     else if (by instanceof SecretStore) {
       // A store can serve several workloads. It belongs to the one that it logs in as.
-      addResources(by.login, ...by.resourcesFor(source));
+      addResources(by.login, ...by.resourcesFor(source, workload));
       addResources(workload, externalSecretOf(this, by));
       this.node.addValidation({ validate: () => by.mistakesOf(this) });
     } else addResources(workload, ...(by === 'operator' ? resourcesOf(this) : certificateOf(this)));
@@ -111,17 +111,37 @@ export class Delivery extends Construct {
  * replaces another, Helm creates first, and deletes last.
  */
 export function addResources(workload: Workload, ...resources: readonly CustomResource[]): void {
-  if (workload.argoApplication) {
-    ArgoApplication.of(workload, workload.argoApplication).add(...resources);
-    return;
-  }
   const stack = TerraformStack.of(workload);
   const id = 'deliveries';
-  let release = stack.node.tryFindChild(id);
-  if (release instanceof CustomResources) release.add(...resources);
-  else release = new CustomResources(stack, id, { name: stack.node.id, namespace: vaultNamespace, resources });
+  const { argoApplication } = workload;
+  let set = argoApplication ? ArgoApplication.of(workload, argoApplication) : stack.node.tryFindChild(id);
+  for (const resource of resources) owners.set(resource, workload);
+  if (set instanceof ResourceSet) {
+    refuseConflicts(workload, set, resources);
+    set.add(...resources);
+  } else set = new CustomResources(stack, id, { name: stack.node.id, namespace: vaultNamespace, resources });
   // Otherwise, the first login would fail.
-  release.node.addDependency(workload);
+  set.node.addDependency(workload);
+}
+
+const owners = new WeakMap<CustomResource, Workload>();
+
+/** @throws Error that says what the tenant has written twice. Its authors do not know the resources. */
+function refuseConflicts(workload: Workload, set: ResourceSet, resources: readonly CustomResource[]): void {
+  const earlier = resources.map((resource) => set.conflictWith(resource)).find(Boolean);
+  if (!earlier) return;
+  const { kind, name, namespace } = earlier;
+  const other = owners.get(earlier)!;
+  if (other === workload && kind.endsWith('SecretStore')) {
+    refuse(workload, [`the store '${name}' reads another engine already. Create a SecretStore for each engine.`]);
+  }
+  const [what, shared] =
+    other !== workload && other.serviceAccount === workload.serviceAccount
+      ? ['service account', workload.serviceAccount]
+      : [/Deployment|Store|Issuer|Role/.test(kind) ? kind : 'Kubernetes Secret', name];
+  refuse(workload, [
+    `${other.node.path} has the ${what} '${namespace ?? other.namespace}/${shared}' already. Give each its own.`,
+  ]);
 }
 
 /** A delivery gives its name to a Secret, a volume and a Role, so the platform's own names are refused. */
@@ -131,7 +151,6 @@ const deliveryName = dnsLabel.refine(
     error: ({ input }) => `${shown(input)} is a name that the platform uses. Choose another one.`,
   },
 );
-const variableName = text(/^[A-Za-z_]\w*$/, 'the name of an environment variable. Write it as API_KEY.');
 
 function schemaFor({ fields, kind, certificate }: Source, { argoApplication }: Workload) {
   // The CSI driver would ask for a new certificate at every poll.

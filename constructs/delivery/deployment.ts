@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { z } from 'zod';
-import { dnsLabel, image, whole } from '../formats';
+import { dnsLabel, image, variableName, whole } from '../formats';
 import { defineKind } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 import { checkArgument } from '../vault/arguments';
@@ -48,7 +48,7 @@ const schema = z.strictObject({
   image,
   port: whole(1024, 65_535),
   command: z.tuple([z.string()], z.string()).exactOptional(),
-  env: z.record(z.string(), z.string()).exactOptional(),
+  env: z.record(variableName, z.string()).exactOptional(),
   agentImage: image.exactOptional(),
   callsVault: z.boolean().exactOptional(),
   replicas: whole(1, 100).exactOptional(),
@@ -71,6 +71,8 @@ const GROUP = 1000;
  */
 export class Deployment extends Construct {
   readonly callsVault: boolean;
+  readonly replicas: number;
+  private readonly template: ReturnType<typeof templateOf>;
 
   constructor(
     readonly workload: Workload,
@@ -80,6 +82,7 @@ export class Deployment extends Construct {
     super(workload, newId(workload, 'Deployment'));
     checkProps(this, schema, props);
     this.callsVault = props.callsVault ?? false;
+    this.replicas = props.replicas ?? 2;
     const byAgent = () => deliveriesTo(workload).some(({ by }) => by === 'agent');
     this.node.addValidation({
       validate: () =>
@@ -90,6 +93,7 @@ export class Deployment extends Construct {
     const labels = { app: name };
     const selector = { matchLabels: labels };
     const template = templateOf(workload, props, labels);
+    this.template = template;
     this.node.addValidation({
       validate: () =>
         template.spec.containers[0]!.env.map(({ name }) => name)
@@ -100,7 +104,7 @@ export class Deployment extends Construct {
       workload,
       serviceAccount(account, {}).in(namespace),
       deployment(name, {
-        replicas: props.replicas ?? 2,
+        replicas: this.replicas,
         selector,
         // A new pod replaces an old one only when it is ready.
         strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
@@ -109,6 +113,12 @@ export class Deployment extends Construct {
       service(name, { selector: labels, ports: [{ port: props.port }] }).in(namespace),
       disruptionBudget(name, { selector, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' }).in(namespace),
     );
+  }
+
+  /** Containers of each pod, with the deliveries so far. */
+  get containers() {
+    const { containers, initContainers } = this.template.spec;
+    return [...containers, ...initContainers];
   }
 }
 

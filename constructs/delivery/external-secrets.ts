@@ -33,7 +33,9 @@ export class SecretStore extends Construct {
     readonly name: string = login.serviceAccount,
     private readonly namespaces?: readonly string[],
   ) {
-    super(login, newId(login, name, kubernetesName, 'name'));
+    // A delivery to the same workload can have the same name.
+    const stores = login.node.tryFindChild('Stores') ?? new Construct(login, 'Stores');
+    super(stores, newId(stores, name, kubernetesName, 'name'));
     this.kind = namespaces ? 'ClusterSecretStore' : 'SecretStore';
   }
 
@@ -42,8 +44,8 @@ export class SecretStore extends Construct {
     return { kind: this.kind, name: this.name };
   }
 
-  /** The store, and the service account that it logs in with. */
-  resourcesFor({ mount }: Source): readonly CustomResource[] {
+  /** The store, and the service account that it logs in with. That of `receiver` belongs to its pods, as with all other ways. */
+  resourcesFor({ mount }: Source, receiver?: Workload): readonly CustomResource[] {
     const { namespaces, name } = this;
     const { namespace, serviceAccount: account, login } = this.login;
     const ca = { type: 'ConfigMap', name: publishedCaName, key: 'ca.crt' } as const;
@@ -63,7 +65,7 @@ export class SecretStore extends Construct {
       },
     } as const;
     return [
-      serviceAccount(account, {}).in(namespace),
+      ...(receiver === this.login ? [] : [serviceAccount(account, {}).in(namespace)]),
       namespaces
         ? clusterSecretStore(name, { conditions: [{ namespaces }], provider })
         : secretStore(name, { provider }).in(namespace),

@@ -47,7 +47,10 @@ export const alertRoutes = z
     heartbeat: receiver,
     mailServer: z
       .strictObject({
-        server: text(/^[\w.-]+:\d+$/, 'a server with its port. Write it as smtp.example.org:587.'),
+        server: text(
+          (value) => /^[\w.-]+:[1-9]\d*$/.test(value) && URL.canParse(`smtp://${value}`),
+          'a server with its port. Write it as smtp.example.org:587.',
+        ),
         user: text(/^\S+$/, 'the name of a user. Write it without blanks.'),
         from: address,
       })

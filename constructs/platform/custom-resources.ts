@@ -98,9 +98,14 @@ export abstract class ResourceSet extends Construct {
     }
   }
 
-  private has(resource: CustomResource): boolean {
+  /** Returns the resource that has the same kind and name, and another spec. */
+  conflictWith(resource: CustomResource): CustomResource | undefined {
     const earlier = this.added.get(keyOf(resource));
-    if (!earlier || isDeepStrictEqual(earlier.spec, resource.spec)) return earlier !== undefined;
+    return earlier && isDeepStrictEqual(earlier.spec, resource.spec) ? undefined : earlier;
+  }
+
+  private has(resource: CustomResource): boolean {
+    if (!this.conflictWith(resource)) return this.added.has(keyOf(resource));
     throw new Error(`${this.node.path}: ${keyOf(resource)} exists already, with another spec. Rename one of them.`);
   }
 }

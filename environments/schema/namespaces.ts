@@ -7,7 +7,7 @@ import { distinct, keyName, type Mistake } from './formats';
 /** Stands for the load balancers in the public subnets, as a caller. */
 export const loadBalancer = 'load-balancer';
 
-const port = text((value) => Number(value) >= 1 && Number(value) <= 65_535, 'a TCP port. Write it as 8080.');
+const port = text((value) => /^[1-9]\d*$/.test(value) && Number(value) <= 65_535, 'a TCP port. Write it as 8080.');
 
 export const namespaces = z.record(
   keyName(

@@ -9,5 +9,9 @@ test('requests of all containers count, for each of their pods', () => {
   expect(requests(`{ replicaCount: 2, ${sized}, webhook: { replicaCount: 3, ${sized} } }`).memoryGiB).toBe(2.5);
   expect(requests(`{ replicas: 3, controllerManager: { ${sized} }, audit: { ${sized} } }`).memoryGiB).toBe(2);
   expect(requests(`server: { ha: { replicas: 5 }, ${sized}, extraContainers: [{ ${sized} }] }`).memoryGiB).toBe(5);
+  expect(requests(`resources: [{ spec: { replicas: 4, containers: [{ ${sized} }] } }]`).memoryGiB).toBe(2);
+  expect(
+    requests(`{ server: { replicas: 4, ${sized} }, off: { replicas: 0, ${sized} }, job: { ${sized} } }`).memoryGiB,
+  ).toBe(2.5);
   expect(requests('resources: { requests: { storage: 20Gi } }')).toEqual({ cores: 0, memoryGiB: 0 });
 });

@@ -4,27 +4,32 @@ import { copiesOf } from '../../access/copies';
 import { addResources } from '../../constructs/delivery/delivery';
 import { Deployment } from '../../constructs/delivery/deployment';
 import { SecretStore } from '../../constructs/delivery/external-secrets';
-import { defineKind } from '../../constructs/platform/custom-resources';
+import { defineKind, ResourceSet } from '../../constructs/platform/custom-resources';
 import { KvEngine } from '../../constructs/vault/engines/kv-engine';
 import { asked } from '../../constructs/vault/engines/kv-field';
 import { Workload, type WorkloadProps } from '../../constructs/vault/workload';
-import { parseEnvironment } from '../../environments/environment';
+import { type EnvironmentInput, parseEnvironment } from '../../environments/environment';
 import { local } from '../../environments/local';
+import { prod } from '../../environments/prod';
 import { needsOfDeliveries } from '../../stacks/deliveries';
 import { misplacedObjects } from '../../stacks/object-owners';
+import { synthesize } from '../../synth/synthesize';
 import { synthesizeAll } from '../all-stacks';
 
 function shop(props: Partial<WorkloadProps> = {}) {
   const stack = new TerraformStack(Testing.app(), 'shop');
   const keys = new KvEngine(stack, 'kv', { path: 'shop' }).secret('keys', { fields: { api_key: asked } });
   const app = new Workload(stack, 'app', { namespace: 'shop', serviceAccount: 'app', ...props });
-  const needs = () =>
-    needsOfDeliveries(parseEnvironment({ ...local, namespaces: { shop: { owner: 'shop' } } }), stack.node.findAll());
+  const needs = (settings: Partial<EnvironmentInput> = {}) =>
+    needsOfDeliveries(
+      parseEnvironment({ ...local, namespaces: { shop: { owner: 'shop' } }, ...settings }),
+      stack.node.findAll(),
+    );
   const deliver = (by: 'operator' | 'agent' | 'csi' | 'store') => {
     keys.deliver(app, { as: 'keys', by: by === 'store' ? new SecretStore(app) : by, onChange: 'reloads-itself' });
     return needs();
   };
-  return { stack, app, needs, deliver };
+  return { stack, keys, app, needs, deliver };
 }
 const ways = ['operator', 'agent', 'csi', 'store'] as const;
 const program = { image: 'registry.example.org/shop:1.0', port: 8080 };
@@ -95,4 +100,63 @@ test('an operator can renew the token of a workload without the policy default',
   const { app, deliver } = shop({ defaultPolicy: false });
   deliver('operator');
   expect(app.grants.map(({ path }) => path)).toContain('auth/token/renew-self');
+});
+
+test('an image that admission would deny is refused', () => {
+  const { app, needs } = shop();
+  new Deployment(app, program);
+  expect(() => needs({ admission: {} })).toThrow(
+    `shop/app/Deployment: The cluster would refuse the image '${program.image}'.`,
+  );
+  expect(() => needs({ admission: { registries: ['registry.example.org'] } })).not.toThrow();
+});
+
+test('a namespace must have room for all pods, their agents, and one more pod', () => {
+  const { app, needs, deliver } = shop();
+  new Deployment(app, { ...program, replicas: 3, memoryMiB: 2048, cpuMillis: 1000 });
+  expect(needs).not.toThrow();
+  expect(() => deliver('agent')).toThrow(/shop\.cpu to at least 5 .*\n.*shop\.memoryGiB to at least 9 /);
+});
+
+test('no way owns the service account of pods that somebody else creates', () => {
+  for (const by of ['operator', 'csi', 'store'] as const) {
+    const { stack, deliver } = shop({ serviceAccount: 'keys' });
+    deliver(by);
+    const { objects } = stack.node.children.find((one) => one instanceof ResourceSet)!;
+    expect(objects.map(({ kind }) => kind)).not.toContain('ServiceAccount');
+  }
+});
+
+const copy = { as: 'keys', onChange: 'reloads-itself' } as const;
+
+test.each([
+  ['app', "shop/other: shop/app has the service account 'shop/app' already."],
+  ['other', "shop/other: shop/app has the Kubernetes Secret 'shop/keys' already."],
+])('a conflict with the service account %s names both workloads', (serviceAccount, message) => {
+  const { stack, keys, deliver } = shop();
+  deliver('operator');
+  expect(() => keys.deliver(new Workload(stack, 'other', { namespace: 'shop', serviceAccount }), copy)).toThrow(
+    message,
+  );
+});
+
+test('a store must exist in the environment, and reads one engine', () => {
+  const { stack, keys, app, needs } = shop();
+  const by = new SecretStore(
+    new Workload(stack, 'git', { namespace: 'shop', serviceAccount: 'git', argoApplication: 'git' }),
+  );
+  keys.deliver(app, { ...copy, by });
+  expect(needs).toThrow("by: Argo CD would create the store 'git'.");
+  new SecretStore(new Workload(stack, 'lost', { namespace: 'other', serviceAccount: 'lost' }));
+  expect(() => needs({ gitops: {} })).toThrow("'other' is not a namespace of this environment.");
+  const more = new KvEngine(stack, 'more', { path: 'more' }).secret('keys', { fields: { api_key: asked } });
+  expect(() => more.deliver(app, { ...copy, as: 'more', by })).toThrow("the store 'git' reads another engine already.");
+});
+
+test('without Argo CD, alert receivers are delivered, and Helm can remove the last delivery of a tenant', () => {
+  const namespaces = { ...prod.namespaces, kgc: { owner: 'kgc' } };
+  const { stacks } = synthesize({ environments: [parseEnvironment({ ...prod, gitops: false, namespaces })] });
+  const [gitops, kgc] = ['tenant-gitops', 'tenant-kgc'].map((name) => stacks.find(({ part }) => part === name)!);
+  expect(String(gitops!.resources('helm_release')[0]?.config['values'])).toContain('alert-receivers');
+  expect([kgc!.resources('helm_release'), kgc!.uses('helm')]).toEqual([[], true]);
 });

@@ -2,6 +2,7 @@ import { parseEnvironment } from '../../environments/environment';
 import { prod } from '../../environments/prod';
 import { staging } from '../../environments/staging';
 import { applicationNamespaces, platformNamespaces } from '../../stacks/namespaces';
+import { synthesize } from '../../synth/synthesize';
 
 const environment = parseEnvironment({
   ...prod,
@@ -48,4 +49,22 @@ test('without Gatekeeper, its namespace does not exist', () => {
   expect(platformNamespaces(environment, [])).toHaveProperty('gatekeeper-system');
   const without = parseEnvironment({ ...prod, admission: { enforcement: 'off' } });
   expect(platformNamespaces(without, [])).not.toHaveProperty('gatekeeper-system');
+});
+
+test('the ports of the mail server and of the Git server are open', () => {
+  const mailServer = { ...prod.monitoring.routes.mailServer, server: 'mail.example.org:465' };
+  const gitops = { repository: 'https://git.example.org:8443/strongroom.git' };
+  const { monitoring, argocd } = platformNamespaces(
+    parseEnvironment({ ...prod, gitops, monitoring: { routes: { mailServer } } }),
+    [],
+  );
+  expect(monitoring?.egress).toContainEqual({ cidrs: ['0.0.0.0/0'], ports: [443, 465] });
+  expect(argocd?.egress).toContainEqual({ cidrs: ['0.0.0.0/0'], ports: [443, 8443] });
+});
+
+test('an application cannot have a namespace of the platform', () => {
+  const environments = [
+    parseEnvironment({ ...staging, namespaces: { ...staging.namespaces, falco: { owner: 'shop' } } }),
+  ];
+  expect(() => synthesize({ environments })).toThrow('staging: namespaces.falco: The platform has this namespace.');
 });

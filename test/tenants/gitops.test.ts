@@ -116,7 +116,7 @@ test('the store of the platform is open to its own namespaces only, and gives Ar
   const find = (wanted: string) => resources.find(({ kind }: { kind: string }) => kind === wanted);
   expect(find('ClusterSecretStore')).toMatchObject({
     metadata: { name: 'vault-backend-cluster' },
-    spec: { conditions: [{ namespaces: ['argocd', 'monitoring'] }] },
+    spec: { conditions: [{ namespaces: ['argocd'] }] },
   });
   expect(find('ExternalSecret')).toMatchObject({
     metadata: { namespace: 'argocd' },

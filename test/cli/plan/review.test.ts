@@ -49,7 +49,11 @@ test('what is the same in several environments is said once', () => {
 test('a stack that the program no longer has is a loss, and continues to exist', () => {
   const { losses } = review([network], planned({ 'dev-network': planOf('network') }), [stackNamed('tenant-shop')]);
   expect(losses[0]).toEqual({
-    ...{ subject: 'tenant-shop', text: 'is no longer in the program, and continues to exist', environments: ['dev'] },
+    ...{
+      subject: 'tenant-shop',
+      text: 'is no longer in the program, and continues to exist. Destroy it first: docs/destroy.md',
+      environments: ['dev'],
+    },
   });
 });
 

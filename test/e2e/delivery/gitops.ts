@@ -1,5 +1,5 @@
 import { equal, ok, rejects } from 'node:assert/strict';
-import { createHmac } from 'node:crypto';
+import { createHmac, randomUUID } from 'node:crypto';
 import type { ListrTask } from 'listr2';
 import { manifestsOf } from '../../../synth/manifests';
 import type { RegionRun } from '../region/region-run';
@@ -68,6 +68,21 @@ export function gitops(apps: Applications, results: Results): ListrTask[] {
         return undefined;
       },
     ),
+    results.check('GitOps: the first refresh after a force-sync has the new value', async () => {
+      apps.requireOperators();
+      const path = 'secret/data/applications/dev/myapp';
+      const { data, metadata } = await run.root.read(path);
+      const username = randomUUID();
+      await run.root.write(path, { data: { ...data, username }, options: { cas: metadata.version } });
+      // It has a hash of the annotations, so a regular refresh does not change it.
+      const version = () => read(run, 'development', 'externalsecret/app-secrets', '.status.syncedResourceVersion');
+      const before = await version();
+      const start = Date.now();
+      await run.kubectl('annotate', 'externalsecret/app-secrets', '-n', 'development', 'force-sync=1');
+      await until(async () => (await version()) !== before || 'the operator has not refreshed it');
+      ok(atob(await read(run, 'development', 'secret/app-secrets', '.data.username')) === username, 'the value is old');
+      return `seen after ${Math.round((Date.now() - start) / 1000)} s`;
+    }),
     results.check('GitOps: an application cannot leave its project, and a removed one leaves nothing', async () => {
       apps.requireOperators();
       await rejects(

@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ListrTask } from 'listr2';
+import { vaultDashboard } from '../../../constructs/vault-server/dashboard';
 import { regionFolder } from '../../../local/region/namespaces';
 import { Logins } from '../region/logins';
 import { untilHealthy } from '../region/nodes';
@@ -130,12 +131,22 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
       ),
     ),
   ];
+  const showsSealed = (nodes: number) => {
+    const { panels } = vaultDashboard({ namespace: 'vault', nodes: run.environment.vault.nodes });
+    const query = panels.find(({ title }) => title === 'Vault sealed')!.queries['nodes'];
+    return until(
+      async () =>
+        (await monitoring.query(`(${query}) == ${nodes}`)).length > 0 ||
+        `the panel does not show ${nodes} sealed nodes`,
+    );
+  };
   const ofVault = () => [
     results.phase('While Vault works', whileVaultWorks, Number.POSITIVE_INFINITY),
     results.check('alert: a node is sealed, and stays among the three targets', async () => {
       const raised = await monitoring.raises(['VaultSealed', 'VaultCannotLoseNode'], () =>
         run.root.expect('PUT', 'sys/seal'),
       );
+      await showsSealed(1);
       const targets = await monitoring.query('up{job="vault"} == 1');
       if (targets.length !== 3) throw new Error(`Prometheus reads ${targets.length} nodes`);
       return raised;
@@ -148,6 +159,7 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
           for (const node of nodes) node.stop();
         },
       );
+      await showsSealed(nodes.length);
       for (const node of nodes) await run.region.replace(node);
       await untilHealthy(run);
       return raised;

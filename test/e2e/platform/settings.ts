@@ -8,6 +8,8 @@ export const wholePlatform = {
     memoryMiB: 512,
     routes: { critical: { slack: 'critical' }, warning: { slack: 'warning' }, heartbeat: { slack: 'heartbeat' } },
   },
+  // The tenant `gitops` would deliver the receivers of alerts, with an operator that only the part `delivery` has.
+  tenants: ['ecommerce', 'kgc', 'smart-dairy'],
   backup: { retentionDays: 1 },
   admission: { enforcement: 'deny' },
   namespaces: {
