@@ -25,15 +25,15 @@ export async function roll(name: string, { dryRun, limit }: RollOptions): Promis
   const kubectl = await kubectlOf(environment);
   const { tag: version } = images.vault;
   const nodes = await findPods({ kubectl, token, ...(ca && { ca }) });
+  const log = (line: string) => console.error(line);
   try {
     if (dryRun) {
-      const { pending, health } = await planRestart(nodes, version);
+      const { pending, health } = await planRestart({ nodes, version, log, timeoutSeconds });
       const names = pending.map((node) => node.name);
       console.log(names.length > 0 ? `Would restart ${names.join(', ')}, in this order.` : upToDate);
       console.log(`${health.leader.name} is the leader. ${counted(health.failureTolerance, 'node')} can fail.`);
       return;
     }
-    const log = (line: string) => console.error(line);
     const takeSnapshot = () => runSnapshotJob(kubectl, log);
     const restarted = await rollingRestart({ nodes, version, takeSnapshot, log, timeoutSeconds });
     console.log(restarted.length > 0 ? colour.green(`Restarted ${restarted.join(', ')}.`) : upToDate);

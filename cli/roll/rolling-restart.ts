@@ -61,16 +61,32 @@ export async function healthAfterRestart(nodes: readonly RaftNode[], restarted: 
   throw new Error(`${restarted.name} is ${target - applied} Raft entries behind the leader`);
 }
 
+type PlanProps = Omit<RollingRestartProps, 'takeSnapshot'>;
+
+/**
+ * Waits until the cluster can lose a node. After many writes, autopilot reports a standby as unhealthy until its next update.
+ *
+ * @returns the health of the cluster, or why it cannot lose a node.
+ */
+async function settledHealth({ nodes, log, timeoutSeconds = 30 }: PlanProps) {
+  const health = await clusterHealth(nodes).catch(({ message }: Error) => message);
+  if (typeof health !== 'string') return health;
+  const seconds = Math.min(timeoutSeconds, 30);
+  log(`Waiting up to ${seconds} s, because ${health}`);
+  return poll(() => clusterHealth(nodes), seconds);
+}
+
 /**
  * Returns the nodes to restart in their order, and the health of the cluster.
  *
- * @param version Deployed version of Vault.
- * @throws Error if the cluster cannot lose a node now, or a node runs a newer version.
+ * @throws Error if the cluster cannot lose a node, or a node runs a newer version.
  */
-export async function planRestart(nodes: readonly RaftNode[], version: string) {
-  const health = await clusterHealth(nodes).catch(({ message }: Error) => {
-    throw new Error(`Nothing was restarted: ${message}. Repair the cluster, then run this command again.`);
-  });
+export async function planRestart(props: PlanProps) {
+  const { nodes, version } = props;
+  const health = await settledHealth(props);
+  if (typeof health === 'string') {
+    throw new Error(`Nothing was restarted: ${health}. Repair the cluster, then run this command again.`);
+  }
   const newer = health.nodes.find((node) => compareVersions(version, node.version) < 0);
   if (newer) {
     throw new Error(
@@ -105,13 +121,13 @@ export interface RollingRestartProps {
  * @throws Error as {@link planRestart}, or if a node does not become healthy. No other node is restarted then.
  */
 export async function rollingRestart(props: RollingRestartProps): Promise<readonly string[]> {
-  const { nodes, version, takeSnapshot, log, timeoutSeconds = 180 } = props;
-  const { pending } = await planRestart(nodes, version);
+  const { nodes, takeSnapshot, log, timeoutSeconds = 180 } = props;
+  const { pending } = await planRestart(props);
   if (pending.length > 0) await takeSnapshot();
   const restarted: RaftNode[] = [];
   while (restarted.length < pending.length) {
     // The leader can change at any time.
-    const health = await poll(() => clusterHealth(nodes), 30);
+    const health = await settledHealth(props);
     if (typeof health === 'string') throw new Error(`Stopped: ${health}. ${again}`);
     const left = pending.filter((node) => !restarted.includes(node));
     const next = left.find((node) => node !== health.leader) ?? health.leader;

@@ -39,7 +39,7 @@ async function refuse(run: AccountRun): Promise<string> {
   await away.stop();
   try {
     return await refusal(
-      rollingRestart({ ...cluster, takeSnapshot: () => snapshot(run), log: () => {} }),
+      rollingRestart({ ...cluster, takeSnapshot: () => snapshot(run), log: () => {}, timeoutSeconds: 3 }),
       'Nothing was restarted',
     );
   } finally {

@@ -78,8 +78,21 @@ test.each<[string, () => void]>([
 ])('restarts nothing if %s', async (reason, fail) => {
   fail();
   await expect(restart()).rejects.toThrow(`Nothing was restarted: ${reason}`);
-  await expect(planRestart(cluster.nodes, cluster.version)).rejects.toThrow('Nothing was restarted');
+  const plan = planRestart({ nodes: cluster.nodes, version: cluster.version, log: () => {}, timeoutSeconds: 0 });
+  await expect(plan).rejects.toThrow('Nothing was restarted');
   expect(cluster.done).toEqual([]);
+});
+
+test('waits for a standby that has fallen behind for a moment, and says so', async () => {
+  cluster.state('vault-1').healthy = false;
+  const lines: string[] = [];
+  const log = (line: string) => {
+    lines.push(line);
+    cluster.state('vault-1').healthy = true;
+  };
+  const { pending } = await planRestart({ nodes: cluster.nodes, version: cluster.version, log });
+  expect(pending).toHaveLength(3);
+  expect(lines).toEqual(['Waiting up to 30 s, because autopilot reports that vault-1 is unhealthy']);
 });
 
 test.each(['2.0.5', '2.1.0', '10.0.0'])(
