@@ -54,9 +54,11 @@ export async function findGoTool(wanted: GoTool, progress: Progress): Promise<To
           ([variable, value]) => `-X ${variable}=${value.replace('<version>', pinned)}`,
         );
         const linker = ['-s -w', ...values].join(' ');
-        const flags = ['-v', '-trimpath', `-tags=${tags}`, `-ldflags=${linker}`, '-o', join(folder, name)];
+        // The linker drops debug information, so the compiler need not write it.
+        const flags = ['-v', '-trimpath', `-tags=${tags}`, '-gcflags=all=-dwarf=false', `-ldflags=${linker}`];
         const built = isOurs ? mainPackage : module + mainPackage;
-        await finish(['go', 'build', '-C', source, ...flags, built], count, { CGO_ENABLED: '0' });
+        const variables = { CGO_ENABLED: '0', GOGC: '400' };
+        await finish(['go', 'build', '-C', source, ...flags, '-o', join(folder, name), built], count, variables);
         const sources = wanted.addFiles && (await output('go', 'list', '-C', source, '-m', '-f', '{{.Dir}}', module));
         if (sources) await wanted.addFiles?.(folder, sources, progress);
       });
