@@ -19,14 +19,11 @@ const options = {
 };
 const uncached = [];
 
-function load(module, file, toJavaScript) {
+/** @param version Changes with the file. */
+function load(module, file, version, toJavaScript) {
   const filename = relative(__dirname, file);
-  const content = readFileSync(file);
-  // Two thirds of each file of CDKTF and its providers are a source map.
-  const map = file.endsWith('.ts') ? -1 : content.lastIndexOf('\n//# sourceMappingURL=');
-  const source = map < 0 ? content : content.subarray(0, map);
-  const entry = join(cache, hash('sha1', `${compilers} ${filename} ${hash('sha1', source)}`));
-  const { code = Module.wrap(toJavaScript(String(source)).replace(/^#!.*/, '')), cachedData } = read(entry);
+  const entry = `${cache}/${hash('sha1', `${compilers} ${filename} ${version}`)}`;
+  const { code = Module.wrap(toJavaScript().replace(/^#!.*/, '')), cachedData } = read(entry);
   const script = new Script(code, { filename, cachedData });
   if (!cachedData) uncached.push({ entry, code, script });
   // CDKTF loads the hundred files of archiver, which only an asset in a ZIP file needs.
@@ -47,12 +44,18 @@ function read(entry) {
 }
 
 const loadJavaScript = require.extensions['.js'];
-require.extensions['.js'] = (module, file) =>
-  /node_modules.(@cdktf.provider-|cdktf\b|zod\b.*cjs$|js-yaml)/.test(file)
-    ? load(module, file, String)
-    : loadJavaScript(module, file);
-require.extensions['.ts'] = (module, filename) =>
-  load(module, filename, (source) => require('@swc/core').transformSync(source, { ...options, filename }).code);
+require.extensions['.js'] = (module, file) => {
+  if (!/node_modules.(@cdktf.provider-|cdktf\b|zod\b.*cjs$|js-yaml)/.test(file)) return loadJavaScript(module, file);
+  // These files have 25 MB, of which two thirds are source maps.
+  const { size, ctimeMs } = statSync(file);
+  load(module, file, `${size} ${ctimeMs}`, () =>
+    readFileSync(file, 'utf8').replace(/\n\/\/# sourceMappingURL=.*\s*$/, ''),
+  );
+};
+require.extensions['.ts'] = (module, filename) => {
+  const source = readFileSync(filename, 'utf8');
+  load(module, filename, source, () => require('@swc/core').transformSync(source, { ...options, filename }).code);
+};
 
 // At the end, because V8 compiles a function when it is first called.
 process.on('exit', () => {

@@ -1,5 +1,5 @@
-import { load, loadAll } from 'js-yaml';
 import type { KubernetesObject } from '../constructs/platform/custom-resources';
+import { readValues } from '../constructs/platform/values-text';
 import type { SynthesizedStack } from './synthesized-stack';
 import { type Block, blocks, texts } from './terraform-json';
 
@@ -9,7 +9,7 @@ export function customResources(stacks: readonly SynthesizedStack[], only = /./)
     .flatMap((stack) => stack.resources('helm_release'))
     .flatMap(({ config }) => texts(config['values']))
     .filter((values) => only.test(values))
-    .flatMap((values) => blocks(loadAll(unescaped(values))))
+    .flatMap((values) => blocks(readValues(unescaped(values))))
     .flatMap(({ resources }) => blocks(resources))
     .filter(({ kind }) => kind);
 }
@@ -27,7 +27,7 @@ export function argoApplications(stacks: readonly SynthesizedStack[]): readonly 
   return stacks
     .flatMap((stack) => texts(Object.values(stack.locals.config)))
     .filter((text) => text.startsWith('argoApplication: '))
-    .map((text) => load(unescaped(text)) as ArgoObjects);
+    .map((text) => readValues(unescaped(text))[0] as ArgoObjects);
 }
 
 /** Text as Terraform passes it on. An expression stays as it is. */

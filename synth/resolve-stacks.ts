@@ -1,6 +1,5 @@
 import {
   DefaultTokenResolver,
-  type ResolveOptions,
   StringConcat,
   TerraformElement,
   TerraformOutput,
@@ -22,9 +21,10 @@ export function resolveStacks(stacks: readonly TerraformStack[]): readonly Block
   for (let before = -1; before < resolved.size; ) {
     before = resolved.size;
     for (const stack of stacks) {
+      // With `preparing`, CDKTF adds an output to the other stack for each reference, and a remote state to this stack.
+      const resolve = resolverOf(stack, true);
       for (const element of elementsOf(stack)) {
-        // With `preparing`, CDKTF adds an output to the other stack for each reference, and a remote state to this stack.
-        if (!resolved.has(element)) resolved.set(element, resolve(stack, element.toTerraform(), true));
+        if (!resolved.has(element)) resolved.set(element, resolve(element.toTerraform()) as Json);
       }
     }
   }
@@ -32,8 +32,9 @@ export function resolveStacks(stacks: readonly TerraformStack[]): readonly Block
     const metadata = { version: stack.node.tryGetContext('cdktfVersion'), stackName: stack.node.id, backend: 'local' };
     const outputs = {};
     const json: Json = { '//': { metadata, outputs } };
+    const resolve = resolverOf(stack, false);
     for (const element of elementsOf(stack)) {
-      merge(metadata, resolve(stack, element.toMetadata(), false));
+      merge(metadata, resolve(element.toMetadata()) as Json);
       merge(json, resolved.get(element)!);
       if (TerraformOutput.isTerraformOutput(element)) merge(outputs, nested(element));
     }
@@ -56,25 +57,35 @@ function elementsOf(stack: TerraformStack): readonly TerraformElement[] {
 
 const resolver = new DefaultTokenResolver(new StringConcat());
 
-function resolve(scope: TerraformStack, value: Json, preparing: boolean): Json {
-  return resolveTokens(value, { scope, preparing, resolver }) as Json;
+/** CDKTF searches every text and every key for tokens, several times. So it only gets the values that can have one, and each text once. */
+function resolverOf(scope: TerraformStack, preparing: boolean): (value: unknown) => unknown {
+  const options = { scope, preparing, resolver };
+  const texts = new Map<string, unknown>();
+  return function resolve(value): unknown {
+    if (typeof value === 'string') {
+      if (hasNoToken(value)) return value;
+      if (!texts.has(value)) texts.set(value, Tokenization.resolve(value, options));
+      return texts.get(value);
+    }
+    if (typeof value === 'boolean' || Number.isSafeInteger(value)) return value;
+    if (Array.isArray(value) && value.every(isNoListToken))
+      return value.map(resolve).filter((item) => item !== undefined);
+    if (!isPlainObject(value)) return Tokenization.resolve(value, options);
+    const resolved: Json = {};
+    for (const key in value) {
+      // Most arguments of a resource are not set.
+      if (value[key] === undefined) continue;
+      if (!hasNoToken(key)) return Tokenization.resolve(value, options);
+      const result = resolve(value[key]);
+      if (result !== undefined) resolved[key] = result;
+    }
+    return resolved;
+  };
 }
 
-/** CDKTF searches every text and every key for tokens, several times. So it only gets the values that can have one. */
-function resolveTokens(value: unknown, options: ResolveOptions): unknown {
-  if (typeof value === 'string' && hasNoToken(value)) return value;
-  if (value === undefined || typeof value === 'boolean' || Number.isSafeInteger(value)) return value;
-  // A list token is a list of one text or number.
-  if (Array.isArray(value) && value.every((item) => isBlock(item) || (typeof item === 'string' && hasNoToken(item)))) {
-    return value.map((item) => resolveTokens(item, options)).filter((item) => item !== undefined);
-  }
-  if (!isPlainObject(value) || !Object.keys(value).every(hasNoToken)) return Tokenization.resolve(value, options);
-  const resolved: Json = {};
-  for (const key in value) {
-    const result = resolveTokens(value[key], options);
-    if (result !== undefined) resolved[key] = result;
-  }
-  return resolved;
+/** A list token is a list of one number, or of one text `#{TfToken[…]}`. */
+function isNoListToken(item: unknown): boolean {
+  return isBlock(item) || (typeof item === 'string' && !item.includes('#{TfToken['));
 }
 
 /** Tokens in a text are `${TfToken[…]}` or, for numbers, a number with an exponent. */

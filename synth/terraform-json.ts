@@ -45,8 +45,8 @@ function collectLeaves(value: unknown, path: string, name: string, found: Leaf[]
     if (value !== undefined) found.push({ path, name, value });
   } else if (value !== null) {
     const isList = Array.isArray(value);
-    for (const [key, item] of Object.entries(value)) {
-      collectLeaves(item, path ? `${path}.${key}` : key, isList ? name : key, found);
+    for (const key in value) {
+      collectLeaves((value as Block)[key], path ? `${path}.${key}` : key, isList ? name : key, found);
     }
   }
 }

@@ -1,7 +1,7 @@
 import { Lazy, TerraformLocal, TerraformStack } from 'cdktf';
 import { rootApplication } from '../platform/argo-cd';
-import { valuesText } from '../platform/chart-release';
 import { ResourceSet } from '../platform/custom-resources';
+import { valuesText } from '../platform/values-text';
 import { newId } from '../props';
 import type { Workload } from '../vault/workload';
 

@@ -2,12 +2,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { Release } from '@cdktf/provider-helm/lib/release';
 import { Lazy } from 'cdktf';
 import { Construct } from 'constructs';
-import { DEFAULT_SCALAR_STYLE_RULES, type DumpOptions, dump } from 'js-yaml';
 import { z } from 'zod';
 import { shown } from '../explain';
 import { namespace, text } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
 import { type LocatedChart, locatedChart } from './chart';
+import { valuesText } from './values-text';
 
 export interface ChartReleaseProps {
   readonly chart: LocatedChart;
@@ -74,31 +74,4 @@ function isPlainObject(value: unknown): boolean {
   } catch {
     return false;
   }
-}
-
-const style: DumpOptions = {
-  noRefs: true,
-  lineWidth: -1,
-  // Terraform may replace a token with any text.
-  forceQuotes: true,
-  quoteStyle: 'double',
-  scalarStyleRules: [
-    DEFAULT_SCALAR_STYLE_RULES.tryLongOrMultilineAsBlock,
-    ...Object.values(DEFAULT_SCALAR_STYLE_RULES),
-  ],
-};
-
-/** YAML by JSON. Writing YAML is slow, and environments share half of their values. */
-const written = new Map<string, string>();
-
-/**
- * Helm values as YAML that reviewers can read: a multi-line string keeps its lines, so that a plan shows which of them change.
- *
- * Tokens inside strings stay. Everything else that Terraform would interpolate is escaped. To parse the synthesized text, first replace
- * `$${` with `${` and `%%{` with `%{`.
- */
-export function valuesText(values: object): string {
-  const json = JSON.stringify(values);
-  if (!written.has(json)) written.set(json, dump(values, style));
-  return written.get(json)!.replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
 }

@@ -1,4 +1,4 @@
-import { loadAll } from 'js-yaml';
+import { readValues } from '../../constructs/platform/values-text';
 import type { SynthesizedElement } from '../../synth/synthesized-stack';
 import { blocks, type Leaf, leaves, texts } from '../../synth/terraform-json';
 
@@ -21,16 +21,22 @@ export function helmValues({ config }: SynthesizedElement): readonly Leaf[] | un
   }
 }
 
+/** Several rules read the settings of each element. */
+const collected = new WeakMap<SynthesizedElement, readonly Leaf[]>();
+
 /** Every value in the configuration of an element, including the values of a Helm release. */
 export function settings(element: SynthesizedElement): readonly Leaf[] {
-  const own = leaves(element.config);
-  return element.type === 'helm_release' ? [...own, ...(helmValues(element) ?? [])] : own;
+  if (!collected.has(element)) {
+    const values = element.type === 'helm_release' ? helmValues(element) : undefined;
+    collected.set(element, leaves(element.config).concat(values ?? []));
+  }
+  return collected.get(element)!;
 }
 
-/** Parsing YAML is slow. Several rules need the same text, and environments share half of their texts. */
+/** Several rules need the same text, and environments share half of their texts. */
 const parsed = new Map<string, readonly Leaf[]>();
 
 function parse(text: string): readonly Leaf[] {
-  if (!parsed.has(text)) parsed.set(text, loadAll(text).flatMap(leaves));
+  if (!parsed.has(text)) parsed.set(text, readValues(text).flatMap(leaves));
   return parsed.get(text)!;
 }

@@ -1,6 +1,7 @@
 import { KmsKey } from '@cdktf/provider-aws/lib/kms-key';
 import { load } from 'js-yaml';
-import { ChartRelease, valuesText } from '../../constructs/platform/chart-release';
+import { ChartRelease } from '../../constructs/platform/chart-release';
+import { readValues, valuesText } from '../../constructs/platform/values-text';
 import { Template } from '../template';
 import { releaseValues } from './release-values';
 
@@ -37,6 +38,11 @@ test.each(['true', '0123', '2.0', 'no: yes', '- a', '"quoted" \\ back', ' spaced
     expect(load(valuesText({ text }))).toEqual({ text });
   },
 );
+
+test('values are read as Helm reads their text, also if an override has changed it', () => {
+  const text = valuesText({ tag: '1.0', replicas: 3, lines: 'a\nb\n', unset: undefined, list: [{ on: true }, null] });
+  for (const one of [text, text.replace('"1.0"', 'latest')]) expect(readValues(one)).toStrictEqual([load(one)]);
+});
 
 test('an object that occurs twice is written twice, without YAML anchors', () => {
   const shared = { a: 1 };
