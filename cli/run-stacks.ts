@@ -1,7 +1,7 @@
 import { Listr, ListrLogger, PRESET_TIMER, ProcessOutput } from 'listr2';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { wavesAmong } from '../synth/waves';
-import { type Progress, Terraform } from './clients/terraform';
+import { logFolder, type Progress, Terraform } from './clients/terraform';
 import { vaultVariables } from './clients/vault-connection';
 
 /** Returns a reason if there was nothing to do. */
@@ -9,9 +9,6 @@ type Work = (terraform: Terraform, stack: SynthesizedStack, progress: Progress) 
 
 /** Stacks at a time. Terraform and its providers take up to 1 GB of memory for each. */
 const CONCURRENT = 6;
-
-/** Gets `<stack>.log` for each stack. */
-export const logFolder = '.strongroom/logs';
 
 /**
  * Works on stacks, and shows the progress on standard error. To plan and to apply, each stack waits for those that it needs; to destroy, for

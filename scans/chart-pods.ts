@@ -1,8 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { Terraform } from '../cli/clients/terraform';
-import { logFolder } from '../cli/run-stacks';
+import { logFolder, Terraform } from '../cli/clients/terraform';
 import { LeftOut } from '../local/progress';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import type { Block } from '../synth/terraform-json';

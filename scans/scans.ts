@@ -12,9 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { dump } from 'js-yaml';
-import { Terraform } from '../cli/clients/terraform';
+import { logFolder, Terraform } from '../cli/clients/terraform';
 import { imagesOf } from '../cli/list';
-import { logFolder } from '../cli/run-stacks';
 import { kubernetesVersions } from '../environments/versions';
 import { settings } from '../guardrails/rules/helm-values';
 import { findGoTool } from '../local/go-tool';

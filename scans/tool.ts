@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Child } from '../cli/clients/process';
-import { logFolder } from '../cli/run-stacks';
+import { logFolder } from '../cli/clients/terraform';
 import { LeftOut } from '../local/progress';
 import type { MissingTool, Tool } from '../local/toolchain';
 

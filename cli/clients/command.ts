@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
-import { writeConfiguration } from './terraform';
+import { logFolder, writeConfiguration } from './terraform';
 
 /** Path of a program. @throws Error if there is none: nobody should log in for nothing. */
 export function findProgram(name: string): string {
@@ -27,7 +27,7 @@ export function findProgram(name: string): string {
  */
 export async function runWithToken(program: string, args: readonly string[], token?: string): Promise<number> {
   // If the command is Terraform, it installs no provider that only a state names, which would get the token.
-  const env = { ...process.env, TF_CLI_CONFIG_FILE: writeConfiguration('.strongroom/logs'), VAULT_TOKEN: token };
+  const env = { ...process.env, TF_CLI_CONFIG_FILE: writeConfiguration(logFolder), VAULT_TOKEN: token };
   const child = spawn(program, args, { env, stdio: 'inherit' });
   // The terminal sends SIGINT to the program too. Other signals reach only this process.
   const forward = (signal: NodeJS.Signals) => child.kill(signal);

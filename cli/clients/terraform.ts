@@ -40,6 +40,9 @@ export interface ResourceChange {
   };
 }
 
+/** Gets `<stack>.log` for each stack. It is next to the folder of the synthesis, so commands in a region write nothing into the checkout. */
+export const logFolder = join(process.env['CDKTF_OUTDIR'] || 'cdktf.out', '../.strongroom/logs');
+
 const planFile = 'again.tfplan';
 const registry = 'registry.terraform.io/hashicorp';
 const providers = ['aws', 'helm', 'kubernetes', 'vault'] as const;
