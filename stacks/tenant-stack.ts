@@ -12,6 +12,7 @@ import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
 import { helmProvider } from './kubernetes-providers';
 import { nameOf } from './names';
+import { isKnownNamespace } from './object-owners';
 import { vaultProvider } from './vault-provider';
 
 /** One tenant in one environment. Its plans and applies touch no other state. */
@@ -45,7 +46,7 @@ export class TenantStack extends EnvironmentStack {
     }
     const has = (type: typeof IamRole | typeof Release) => this.node.findAll().some((node) => node instanceof type);
     // Helm also has to remove the last delivery to a workload.
-    const canReceive = (one: unknown) => one instanceof Workload && Object.hasOwn(namespaces, one.namespace);
+    const canReceive = (one: unknown) => one instanceof Workload && isKnownNamespace(one.namespace, environment);
     const inCluster = has(Release) || (!environment.disposable && this.node.findAll().some(canReceive));
     if (inCluster) helmProvider(this, environment);
     if (has(IamRole) || inCluster) awsProvider(this, environment);

@@ -160,3 +160,9 @@ test('without Argo CD, alert receivers are delivered, and Helm can remove the la
   expect(String(gitops!.resources('helm_release')[0]?.config['values'])).toContain('alert-receivers');
   expect([kgc!.resources('helm_release'), kgc!.uses('helm')]).toEqual([[], true]);
 });
+
+test('Helm can remove the last alert receiver, although no namespace of the environment is its tenant’s', () => {
+  const environment = parseEnvironment({ ...prod, gitops: false, monitoring: false, namespaces: {} });
+  const gitops = synthesize({ environments: [environment] }).stacks.find(({ part }) => part === 'tenant-gitops')!;
+  expect([gitops.resources('helm_release'), gitops.uses('helm')]).toEqual([[], true]);
+});
