@@ -60,7 +60,10 @@ async function deploy(environment: Environment, command: readonly string[]): Pro
   }
   const failed = steps.failures.length > 0;
   if (failed && (command.length > 0 || !process.stdin.isTTY)) process.exit(1);
-  if (command.length === 0) console.log(welcome(name, failed));
+  const state = failed
+    ? colour.red('A step failed.')
+    : colour.green(`'${name}' is deployed, with Vault ${(await deployment.vault().health()).version}.`);
+  if (command.length === 0) console.log(welcome(name, state));
   const [program = process.env['SHELL'] ?? 'sh', ...args] = command;
   const env = { ...deployment.variables, STRONGROOM_REGION: name };
   const [code] = await once(spawn(program, args, { stdio: 'inherit', env }), 'exit');
@@ -68,10 +71,10 @@ async function deploy(environment: Environment, command: readonly string[]): Pro
 }
 
 /** Says how to look around. */
-function welcome(environment: string, failed: boolean): string {
-  const state = failed ? colour.red('A step failed.') : colour.green(`'${environment}' is deployed.`);
+function welcome(environment: string, state: string): string {
   return `
-${state} This shell is inside the region, and logged in to AWS, to the cluster and to Vault:
+${state}
+This shell is inside the region, and logged in to AWS, to the cluster and to Vault:
   kubectl get pods --all-namespaces
   vault status
   aws s3 ls

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -90,6 +91,9 @@ export class ControlPlane {
       'certificate-authority': authority().certificate,
     };
     const webhook = write('token-review.kubeconfig', kubeconfig(reviewer));
+    const providers = [{ secretbox: { keys: [{ name: 'key', secret: randomBytes(32).toString('base64') }] } }];
+    const apiVersion = 'apiserver.config.k8s.io/v1';
+    const encryption = { kind: 'EncryptionConfiguration', resources: [{ resources: ['secrets'], providers }] };
     const etcd = 'http://127.0.0.1:2379';
     this.start('etcd', programs.etcd, {
       'data-dir': join(regionFolder, 'etcd'),
@@ -99,6 +103,7 @@ export class ControlPlane {
     });
     const api = this.start('kube-apiserver', programs.apiServer, {
       'etcd-servers': etcd,
+      'encryption-provider-config': write('encryption.json', JSON.stringify({ apiVersion, ...encryption })),
       'bind-address': apiServer,
       'advertise-address': apiServer,
       'secure-port': 443,

@@ -80,7 +80,7 @@ export class Region {
     const { nodes } = this;
     for (const node of nodes) node.stop();
     await (await this.plane).startEmpty();
-    for (const { props } of nodes) await this.startReadyNode(props);
+    await Promise.all(nodes.map(({ props }) => this.startReadyNode(props)));
   }
 
   /** Disconnects a zone during `work`. */
@@ -117,7 +117,7 @@ export class Region {
   }
 
   /** Replaces the nodes of a group one after the other. Each is drained when the new one is ready, and budgets can delay that. */
-  private async replaceNodes(group: string): Promise<void> {
+  async replaceNodes(group: string): Promise<void> {
     const plane = await this.plane;
     for (const node of this.nodes.filter(({ props }) => props.labels[groupLabel] === group)) {
       await this.startReadyNode(node.props);
@@ -157,7 +157,7 @@ export class Region {
 /** What the nodes of a group in a zone have in common. */
 type NodeTemplate = Pick<NodeProps, 'zone' | 'labels' | 'taints'>;
 
-const groupLabel = 'eks.amazonaws.com/nodegroup';
+export const groupLabel = 'eks.amazonaws.com/nodegroup';
 
 /** Names of the effects of a taint, as EKS and as Kubernetes writes them. */
 const effects: Readonly<Record<string, string>> = {

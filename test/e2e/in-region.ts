@@ -1,15 +1,15 @@
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { type EnvironmentInput, parseEnvironment } from '../../environments/environment';
+import { type Environment, type EnvironmentInput, parseEnvironment } from '../../environments/environment';
 import { local } from '../../environments/local';
 import { cgroup, regionFolder } from '../../local/region/namespaces';
 import { missingRequirements } from '../../local/region/requirements';
-import { output } from '../../local/toolchain';
 import { enterRegion } from '../../local/up';
 import { synthesize } from '../../synth/synthesize';
 import { ChangedCheckout } from './changed-checkout';
 import { onlyKeysLeft } from './end';
+import { leftNothing, machine } from './leftovers';
 import { RegionRun } from './region/region-run';
 import { versions } from './region/versions';
 import { Results, Skip } from './results';
@@ -31,14 +31,7 @@ export async function checkInRegion(
   settings?: Partial<EnvironmentInput>,
 ): Promise<boolean> {
   const environment = parseEnvironment({ ...local, ...settings });
-  const missing = await missingRequirements(synthesize({ environments: [environment] }).stacks);
-  if (missing.length > 0) {
-    const leaveOut = () => {
-      throw new Skip(missing.join(' '));
-    };
-    await results.run([results.check(`${part}: deploy the environment into a region on this machine`, leaveOut)]);
-    return false;
-  }
+  if (!(await canDeploy(part, results, environment))) return false;
   const before = await machine();
   const copy = settings && new ChangedCheckout(join(runFolder, part));
   copy?.replace('environments/local.ts', '} satisfies', `  ...${JSON.stringify(settings)},\n$&`);
@@ -50,15 +43,20 @@ export async function checkInRegion(
   if (existsSync(countsFile(part))) results.add(JSON.parse(readFileSync(countsFile(part), 'utf8')));
   else results.failures.push(`${part}: the checks in the region ended early`);
   await results.run([
-    results.check('the region leaves nothing behind on this machine', async () => {
-      const left = remains();
-      if (left.length > 0) throw new Error(left.join(', '));
-      const after = await machine();
-      if (after !== before) throw new Error(`before:\n${before}\nafter:\n${after}`);
-      return undefined;
-    }),
+    results.check('the region leaves nothing behind on this machine', () => leftNothing(before, cgroup)),
   ]);
   return true;
+}
+
+/** Reports a skipped check if this machine lacks something for a region. */
+export async function canDeploy(part: string, results: Results, environment: Environment): Promise<boolean> {
+  const missing = await missingRequirements(synthesize({ environments: [environment] }).stacks);
+  if (missing.length === 0) return true;
+  const leaveOut = () => {
+    throw new Skip(missing.join(' '));
+  };
+  await results.run([results.check(`${part}: deploy the environment into a region on this machine`, leaveOut)]);
+  return false;
 }
 
 /** Deploys the environment, and runs checks with a root token. Ends this process, and with it the region. */
@@ -85,7 +83,7 @@ export async function deployAndCheck(
       ...own,
       results.check('the root token is revoked when nothing needs it any more', () => revokeRoot(run)),
     ]);
-    printSummary(run, run.stacks, await versions(run));
+    printSummary(run, run.stacks, await versions(run).catch(({ message }: Error) => [message]));
     await results.run([
       results.check('destroy: the environment with its cluster is deleted, except what was announced', () =>
         destroy(run),
@@ -93,7 +91,9 @@ export async function deployAndCheck(
     ]);
   }
   writeFileSync(countsFile(part), JSON.stringify(results));
-  cpSync(join(regionFolder, 'logs'), join(runFolder, part), { recursive: true });
+  for (const logs of ['logs', '.strongroom/logs'].map((name) => join(regionFolder, name)).filter(existsSync)) {
+    cpSync(logs, join(runFolder, part), { recursive: true });
+  }
   process.exit();
 }
 
@@ -106,29 +106,3 @@ async function destroy({ deployment, environment }: RegionRun): Promise<string> 
 
 /** File in which the process in a region reports its results. */
 const countsFile = (part: string) => join(runFolder, `${part}.json`);
-
-/** Mounts, firewall rules, and files of container runtimes of the machine. */
-async function machine(): Promise<string> {
-  return [
-    await output('findmnt', '--noheadings', '--output', 'TARGET', '--list'),
-    await output('iptables-save'),
-    ...['/var/lib/kubelet', '/var/lib/cni', '/var/log/containers', '/var/log/pods'].map(
-      (folder) => existsSync(folder) && readdirSync(folder),
-    ),
-  ].join();
-}
-
-/** Processes, cgroups and files of the region. A namespace exists as long as one of its processes. */
-function remains(): readonly string[] {
-  const root = '/sys/fs/cgroup';
-  const cgroups = ['', ...readdirSync(root)].map((hierarchy) => join(root, hierarchy, cgroup));
-  const processes = readdirSync('/proc').filter((id) => {
-    try {
-      return /^\d+$/.test(id) && readFileSync(`/proc/${id}/environ`, 'utf8').includes(`STRONGROOM_CGROUP=${cgroup}`);
-    } catch {
-      // It has ended.
-      return false;
-    }
-  });
-  return [...[regionFolder, ...cgroups].filter(existsSync), ...processes.map((id) => `process ${id}`)];
-}

@@ -7,6 +7,7 @@ import { checkInRegion } from './in-region';
 import { wholePlatform } from './platform/settings';
 import { Results } from './results';
 import { prepareRunFolder } from './run-folder';
+import { checkUp } from './up';
 
 runProgram(async () => {
   // The first part sends the clients of AWS in this process to an emulator.
@@ -14,6 +15,7 @@ runProgram(async () => {
   const results = new Results();
   const parts: Readonly<Record<string, () => Promise<unknown>>> = {
     account: () => checkAccount(results),
+    up: () => checkUp(results, env),
     region: () => checkInRegion('region', results, env),
     platform: () => checkInRegion('platform', results, env, wholePlatform),
     delivery: async () =>

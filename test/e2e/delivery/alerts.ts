@@ -38,7 +38,10 @@ export function alerts(apps: Applications, results: Results, monitoring: Monitor
         const denied = ['*', 'auth/token/lookup-self'].map((one) => `path "${one}" { capabilities = ["deny"] }`);
         await run.root.write(path, { policy: denied.join('\n') });
       }
-      await run.kubectl('annotate', 'secretstore/vault-backend', '-n', 'development', 'force-sync=1');
+      const sync = (object: string) =>
+        run.kubectl('annotate', object, '-n', 'development', '--overwrite', `force-sync=${Date.now()}`);
+      await sync('externalsecret/app-secrets');
+      await sync('secretstore/vault-backend');
       // The name of another application.
       const spec = {
         secretName: 'other',
@@ -55,6 +58,17 @@ export function alerts(apps: Applications, results: Results, monitoring: Monitor
       return monitoring.raises(names).finally(async () => {
         await run.region.kubectl(['delete', '-f', '-'], other);
         for (const [path, policy] of policies) await run.root.write(path, { policy });
+        // After failures, the operator waits for up to seven minutes.
+        await sync('secretstore/vault-backend');
+        await run.kubectl(
+          'wait',
+          'secretstore/vault-backend',
+          '-n',
+          'development',
+          '--for=condition=Ready',
+          '--timeout=5m',
+        );
+        await sync('externalsecret/app-secrets');
       });
     }),
     results.check("every query of the operators' dashboards has data in Prometheus", () => {

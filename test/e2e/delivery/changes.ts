@@ -21,8 +21,14 @@ export function changes(apps: Applications, results: Results): ListrTask[] {
     results.check('delivery: a restart of the operators restarts no application, and replaces no database user', () =>
       underLoad(restartOperators),
     ),
-    results.check('delivery: a version without a field stops no pod with an agent', () => underLoad(withoutField)),
-    results.check('delivery: another way is one line, and no request fails', () => underLoad(otherWays)),
+    results.phase(
+      'Two applications',
+      () => [
+        results.check('delivery: a version without a field stops no pod with an agent', () => underLoad(withoutField)),
+        results.check('delivery: another way is one line, and no request fails', () => underLoad(otherWays)),
+      ],
+      2,
+    ),
     results.check('delivery: while Vault is down, applications answer, and new pods start with their copies', () =>
       underLoad(stopVault),
     ),

@@ -1,8 +1,10 @@
+import { rejects } from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ListrTask } from 'listr2';
+import { requiresAdmission } from '../../../constructs/platform/admission';
 import { vaultDashboard } from '../../../constructs/vault-server/dashboard';
 import { regionFolder } from '../../../local/region/namespaces';
 import { Logins } from '../region/logins';
@@ -13,25 +15,19 @@ import { until } from '../until';
 import { velero } from './backups';
 import type { Monitoring } from './monitoring';
 
-export function healthy(results: Results, monitoring: Monitoring): ListrTask[] {
-  return [
-    results.check('the heartbeat reaches its receiver', () => monitoring.raises(['Watchdog'])),
-    results.check('on a healthy platform, Prometheus reads all targets, and all alerts are silent', async () => {
-      await until(async () => {
-        const active = (await monitoring.active()).join(', ');
-        return active === 'Watchdog' || `active: ${active}`;
-      });
-      const up = await monitoring.query('count by (job) (up)');
-      const jobs = up
-        .map(({ metric }) => metric['job'])
-        .sort()
-        .join(', ');
-      const expected = ['alertmanager', 'gatekeeper', 'kube-state-metrics', 'kubelet', 'vault-certificate', 'velero'];
-      if (!expected.every((job) => jobs.includes(job))) throw new Error(`it reads only ${jobs}`);
-      return jobs;
-    }),
-  ];
+/** Puts a log that cannot be read on the audit volume of a standby. Its uploader gives up after ten minutes. */
+export async function blockAuditUpload(run: RegionRun): Promise<undefined> {
+  mkdirSync(join(await auditVolume(run, false), 'audit-20260101T000000Z.log.gz'));
 }
+
+async function auditVolume(run: RegionRun, ofLeader: boolean): Promise<string> {
+  const claim = `pvc/audit-${await run.vaultPod(ofLeader)}`;
+  const uid = await run.kubectl('get', claim, '-n', 'vault', '--output=jsonpath={.metadata.uid}');
+  return join(regionFolder, 'volumes', uid);
+}
+
+/** The run cannot wait for a day. */
+const yesterday = () => new Date(Date.now() - 27 * 3_600_000).toISOString().replace(/\.\d+/, '');
 
 /** Real components are broken, and the deployed rules report it. Problems that do not disturb each other happen at the same time. */
 export function problems(run: RegionRun, results: Results, monitoring: Monitoring): ListrTask[] {
@@ -60,13 +56,16 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
     results.check('alert: Gatekeeper stops, and an object that breaks a rule gets in', async () => {
       const raised = await monitoring.raises(['GatekeeperDown', 'GatekeeperViolations'], async () => {
         await run.kubectl('create', 'service', 'clusterip', 'capturing', '-n', 'staging', '--tcp=80');
+        // As in production.
+        await patch('production', 'namespace/production', { metadata: { labels: requiresAdmission } });
         await gatekeeper('controller-manager', 0);
         await until(() =>
           patch('staging', 'service/capturing', { spec: { externalIPs: ['203.0.113.7'] } }).then(() => true),
         );
       });
-      await gatekeeper('controller-manager', 1);
-      return raised;
+      const refused = run.kubectl('create', 'service', 'clusterip', 'any', '-n', 'production', '--tcp=80');
+      await rejects(refused, /required\.gatekeeper\.sh/).finally(() => gatekeeper('controller-manager', 1));
+      return `${raised}; in production, it is refused`;
     }),
     results.check("alert: Gatekeeper's audit stops", () =>
       monitoring.raises(['GatekeeperAuditStale'], () => gatekeeper('audit', 0)),
@@ -81,10 +80,9 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
     results.check('alert: the last snapshot is old', () =>
       monitoring.raises(['VaultSnapshotOld'], async () => {
         await patch('vault', 'cronjob/vault-snapshot', { spec: { suspend: true, successfulJobsHistoryLimit: 0 } });
-        // The run cannot wait for a day.
-        const lastSuccessfulTime = new Date(Date.now() - 27 * 3_600_000).toISOString();
         await sleep(5000);
-        await patch('vault', 'cronjob/vault-snapshot', { status: { lastSuccessfulTime } }, '--subresource=status');
+        const status = { lastSuccessfulTime: yesterday() };
+        await patch('vault', 'cronjob/vault-snapshot', { status }, '--subresource=status');
       }),
     ),
     results.check('alert: the compliance job fails', () =>
@@ -95,16 +93,25 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
         })
         .finally(() => patch('vault', 'cronjob/compliance-check', { spec: { suspend: true } })),
     ),
-    results.check('alert: a backup fails', () =>
-      monitoring.raises(['BackupFailed'], async () => {
+    results.check('alert: a backup fails, and the last complete one is old', async () => {
+      await monitoring.raises(['BackupOld'], () =>
+        patch('velero', 'backup/first', { status: { completionTimestamp: yesterday() } }),
+      );
+      return monitoring.raises(['BackupFailed'], async () => {
         await run.kubectl('delete', 'clusterrolebinding', 'velero');
         await velero(run, 'backup', 'create', '--from-schedule', 'daily');
+      });
+    }),
+    results.check('alert: audit logs are not uploaded', () => monitoring.raises(['VaultAuditNotUploaded'])),
+    results.check('alert: a pod fits on no node, and the receiver refuses that alert', () =>
+      monitoring.raises(['PodPending', 'AlertsNotDelivered'], async () => {
+        monitoring.refused = 'PodPending';
+        const spec = { nodeSelector: { 'kubernetes.io/os': 'windows' } };
+        await patch('restored-shop', 'deployment/clerk', { spec: { template: { spec } } });
       }),
     ),
     results.check('alert: the audit volume is full, and Vault still answers', async () => {
-      const claim = `pvc/audit-${await run.vaultPod(true)}`;
-      const uid = await run.kubectl('get', claim, '-n', 'vault', '--output=jsonpath={.metadata.uid}');
-      const file = join(regionFolder, 'volumes', uid, 'filler');
+      const file = join(await auditVolume(run, true), 'filler');
       const raised = await repeating(['VaultVolumeFull', 'VaultAuditFailing'], () => {
         // Again and again, because the rotation of logs makes room.
         spawnSync('sh', ['-c', 'cat /dev/zero >> "$0"', file]);
@@ -143,7 +150,7 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
   const ofVault = () => [
     results.phase('While Vault works', whileVaultWorks, Number.POSITIVE_INFINITY),
     results.check('alert: a node is sealed, and stays among the three targets', async () => {
-      const raised = await monitoring.raises(['VaultSealed', 'VaultCannotLoseNode'], () =>
+      const raised = await monitoring.raises(['VaultSealed', 'VaultCannotLoseNode', 'DrainBlocked'], () =>
         run.root.expect('PUT', 'sys/seal'),
       );
       await showsSealed(1);

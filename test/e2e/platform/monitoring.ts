@@ -20,6 +20,8 @@ export interface Series {
 /** Prometheus and Alertmanager in their pods, and the receiver of their alerts. */
 export class Monitoring {
   readonly started = Date.now() / 1000;
+  /** Name of an alert that the receiver answers with an error. */
+  refused?: string;
   /** As `<channel> <title>`. */
   private readonly messages: string[] = [];
 
@@ -43,7 +45,7 @@ export class Monitoring {
     server.on('request', async (request, response) => {
       const { channel, attachments } = JSON.parse(await text(request));
       this.messages.push(`${channel} ${attachments[0].title}`);
-      response.end('ok');
+      response.writeHead(attachments[0].title.includes(` ${this.refused} `) ? 400 : 200).end('ok');
     });
     return Object.fromEntries(severities.map((channel) => [`slack-${channel}`, `${url}/${randomUUID()}`]));
   }

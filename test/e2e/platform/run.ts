@@ -3,10 +3,11 @@ import { deployAndCheck } from '../in-region';
 import { tryConnections } from '../region/connections';
 import { Logins } from '../region/logins';
 import { planAgain } from '../region/plan-again';
-import { healthy, problems } from './alerts';
+import { blockAuditUpload, problems } from './alerts';
 import { backups } from './backups';
 import { compliance } from './compliance';
 import { dashboards } from './dashboards';
+import { healthy } from './healthy';
 import { Monitoring } from './monitoring';
 import { securityTests } from './security-tests';
 import { workflows } from './workflows';
@@ -19,12 +20,13 @@ runProgram(() =>
     monitoring.createReceivers().catch(({ message }) => results.failures.push(message));
     return [
       results.phase('Plan again', () => planAgain(run, results, new Logins(run)), 2),
-      results.phase('Healthy', () => healthy(results, monitoring)),
+      results.phase('Healthy', () => healthy(run, results, monitoring)),
       results.check('the network policies of all namespaces allow these connections, and no others like them', () =>
         tryConnections(run.region, run.stacks),
       ),
       results.phase('Workflows', () => workflows(run, results)),
       results.phase('Security tests', () => securityTests(run, results)),
+      results.check('an audit log can no longer be uploaded', () => blockAuditUpload(run)),
       results.phase('Backups', () => backups(run, results)),
       results.phase('Compliance', () => compliance(run, results)),
       results.phase('Alerts', () => problems(run, results, monitoring)),

@@ -1,4 +1,6 @@
+import { rejects } from 'node:assert/strict';
 import type { ListrTask } from 'listr2';
+import { refusedObjects } from '../../../scans/admission-examples';
 import { untilHealthy } from '../region/nodes';
 import type { RegionRun } from '../region/region-run';
 import { startShellPod } from '../region/shell-pod';
@@ -14,8 +16,7 @@ export function securityTests(run: RegionRun, results: Results): ListrTask[] {
         findings(run, 'verify'),
       );
       requireAll(report, /^ok admission .* API server 0$/m, /^ok connections/m, /^ok drain/m, /^ok restore/m);
-      const pods = ['-n', 'gatekeeper-system', '--selector=control-plane=controller-manager', '--tail=-1'];
-      if (!/denied admission.*look-alike-registry/.test(await run.kubectl('logs', ...pods))) throw new Error('no log');
+      if (!/denied admission.*look-alike-registry/.test(await gatekeeperLog(run))) throw new Error('no log');
       const left = (await run.kubectl('get', 'namespaces,pods', '-A', '--output=name')).match(/.*strongroom-verify.*/g);
       if (left) throw new Error(`it left ${left} behind`);
       return `\n${report}`;
@@ -35,6 +36,19 @@ export function securityTests(run: RegionRun, results: Results): ListrTask[] {
         /^failure restore/m,
       );
     }),
+    results.check('the rules that refuse nothing: one warns, and one only logs', async () => {
+      const submit = (kind: string) =>
+        run.region.kubectl(
+          ['create', '--dry-run=server', '--warnings-as-errors', '-f', '-'],
+          JSON.stringify(refusedObjects[kind]![0]).replace('"shop"', '"staging"'),
+        );
+      await rejects(submit('K8sPSPAutomountServiceAccountTokenPod'), /Warning: \[k8spspautomount/);
+      await submit('K8sImageDigests');
+      const logged =
+        /"constraint_kind":"K8sImageDigests".*"constraint_action":"dryrun".*"resource_namespace":"staging"/;
+      if (!logged.test(await gatekeeperLog(run))) throw new Error('no log');
+      return undefined;
+    }),
     results.check(
       'no pod starts in default, and Pod Security refuses root in the namespace of an application',
       async () => {
@@ -48,6 +62,10 @@ export function securityTests(run: RegionRun, results: Results): ListrTask[] {
       },
     ),
   ];
+}
+
+function gatekeeperLog(run: RegionRun): Promise<string> {
+  return run.kubectl('logs', '-n', 'gatekeeper-system', '--selector=control-plane=controller-manager', '--tail=-1');
 }
 
 /** Deletes an object of the cluster during `work`. @param object Arguments of kubectl. */

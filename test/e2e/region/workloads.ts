@@ -20,16 +20,7 @@ export function workloads(run: RegionRun, results: Results): ListrTask[] {
     results.check('network policies allow these connections, and refuse those that are almost the same', () =>
       tryConnections(run.region, run.stacks),
     ),
-    results.check('every Deployment can be restarted', async () => {
-      const list = '--output=jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name}{"\\n"}{end}';
-      const names = (await run.kubectl('get', 'deployments', '--all-namespaces', list)).trim().split('\n');
-      for (const name of names) {
-        const [own = '', deployment = ''] = name.split('/');
-        await run.kubectl('rollout', 'restart', '--namespace', own, `deployment/${deployment}`);
-        await run.kubectl('rollout', 'status', '--namespace', own, `deployment/${deployment}`, '--timeout=10m');
-      }
-      return names.join(', ');
-    }),
+    results.check('every Deployment can be restarted', () => restartDeployments(run)),
     results.check('strongroom roll restarts the pods of Vault while a client writes', async () => {
       const before = await podsOf(run);
       // As a new version of the chart does.
@@ -54,6 +45,18 @@ export function workloads(run: RegionRun, results: Results): ListrTask[] {
       return result;
     }),
   ];
+}
+
+/** Restarts them one after the other. @returns their names */
+export async function restartDeployments(run: RegionRun): Promise<string> {
+  const list = '--output=jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name}{"\\n"}{end}';
+  const names = (await run.kubectl('get', 'deployments', '--all-namespaces', list)).trim().split('\n');
+  for (const name of names) {
+    const [own = '', deployment = ''] = name.split('/');
+    await run.kubectl('rollout', 'restart', '--namespace', own, `deployment/${deployment}`);
+    await run.kubectl('rollout', 'status', '--namespace', own, `deployment/${deployment}`, '--timeout=10m');
+  }
+  return names.join(', ');
 }
 
 /** Runs before other checks change Vault by hand, which the compliance job would report. */
