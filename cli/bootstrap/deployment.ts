@@ -4,7 +4,7 @@ import type { Environment } from '../../environments/environment';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
 import { type Plan, type Progress, Terraform } from '../clients/terraform';
-import { type ExistingResource, existingResources } from './existing-resources';
+import { existingResources } from './existing-resources';
 import { readForeignProvider } from './foreign-provider';
 import { type State, StateStore } from './state-store';
 
@@ -51,7 +51,11 @@ export class Deployment {
     await this.terraform.init(this);
     await this.keepInterrupted(state);
     const existing = await existingResources(this.environment, this.stack, state);
-    return { changes: this.changesIn(await this.planWith(existing)), stateInBucket: stored !== undefined };
+    const blocks = existing.map(({ address: to, id }) => ({ to, id }));
+    writeFileSync(join(this.directory, 'imports.tf.json'), JSON.stringify({ import: blocks }, null, 2));
+    // A lock would change the bucket. The apply takes one, and rejects the plan if the state has changed.
+    const plan = await this.terraform.plan(this, '-lock=false');
+    return { changes: this.changesIn(plan), stateInBucket: stored !== undefined };
   }
 
   /** Applies the plan, and moves the state to the bucket. */
@@ -109,21 +113,6 @@ export class Deployment {
       );
     }
     for (const address of addresses) await this.terraform.untaint(this, address);
-  }
-
-  /** Terraform fails if a resource to import does not exist. The next attempt leaves it out. */
-  private async planWith(existing: readonly ExistingResource[]): Promise<Plan> {
-    const blocks = existing.map(({ address: to, id }) => ({ to, id }));
-    writeFileSync(join(this.directory, 'imports.tf.json'), JSON.stringify({ import: blocks }, null, 2));
-    try {
-      // A lock would change the bucket. The apply takes one, and rejects the plan if the state has changed.
-      return await this.terraform.plan(this, '-lock=false');
-    } catch (error) {
-      const output = String((error as Error).cause);
-      const found = existing.filter(({ address }) => !output.includes(`"${address}"`));
-      if (found.length === existing.length || !output.includes('Cannot import non-existent remote object')) throw error;
-      return this.planWith(found);
-    }
   }
 
   private changesIn({ resource_changes = [] }: Plan): readonly Change[] {

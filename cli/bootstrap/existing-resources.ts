@@ -1,4 +1,6 @@
+import { GetOpenIDConnectProviderCommand, GetPolicyCommand, GetRoleCommand, IAMClient } from '@aws-sdk/client-iam';
 import { DescribeKeyCommand, KMSClient, paginateListKeys } from '@aws-sdk/client-kms';
+import { HeadBucketCommand, S3Client } from '@aws-sdk/client-s3';
 import type { Environment } from '../../environments/environment';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { awsAccess, awsRefusal } from '../clients/aws';
@@ -11,11 +13,7 @@ export interface ExistingResource {
   readonly id: string;
 }
 
-/**
- * Returns the resources to import: the KMS key, and those with a name that AWS accepts only once. All others can be created again.
- *
- * Buckets and IAM resources are always included. Terraform reports those that do not exist.
- */
+/** Returns the resources to import: the KMS key, and those with a name that AWS accepts only once. All others can be created again. */
 export async function existingResources(
   environment: Environment,
   stack: SynthesizedStack,
@@ -29,19 +27,33 @@ export async function existingResources(
   const key = unknown.some(({ type }) => type.startsWith('aws_kms_'))
     ? await existingKey(environment, alias, description)
     : undefined;
-  const iam = `arn:aws:iam::${environment.account}`;
+  const [iam, s3] = [new IAMClient(awsAccess(environment)), new S3Client(awsAccess(environment))];
+  const arn = `arn:aws:iam::${environment.account}`;
   const ids: Readonly<Record<string, (config: SynthesizedElement['config']) => unknown>> = {
-    aws_s3_bucket: ({ bucket }) => bucket,
+    aws_s3_bucket: ({ bucket }) => ifFound(bucket, (Bucket) => s3.send(new HeadBucketCommand({ Bucket }))),
     aws_kms_key: () => key?.id,
     aws_kms_alias: ({ name }) => key?.hasAlias && name,
-    aws_iam_openid_connect_provider: ({ url }) => `${iam}:oidc-provider/${String(url).replace('https://', '')}`,
-    aws_iam_policy: ({ name }) => `${iam}:policy/${name}`,
-    aws_iam_role: ({ name }) => name,
+    aws_iam_openid_connect_provider: ({ url }) =>
+      ifFound(`${arn}:oidc-provider/${String(url).replace('https://', '')}`, (OpenIDConnectProviderArn) =>
+        iam.send(new GetOpenIDConnectProviderCommand({ OpenIDConnectProviderArn })),
+      ),
+    aws_iam_policy: ({ name }) =>
+      ifFound(`${arn}:policy/${name}`, (PolicyArn) => iam.send(new GetPolicyCommand({ PolicyArn }))),
+    aws_iam_role: ({ name }) => ifFound(name, (RoleName) => iam.send(new GetRoleCommand({ RoleName }))),
   };
-  return unknown.flatMap(({ type, address, config }) => {
-    const id = ids[type]?.(config);
+  const found = await Promise.all(unknown.map(({ type, config }) => ids[type]?.(config)));
+  return unknown.flatMap(({ address }, index) => {
+    const id = found[index];
     return typeof id === 'string' ? [{ address, id }] : [];
   });
+}
+
+/** @returns the ID, unless AWS has no such resource. After any other error, Terraform tries the import, and reports why it fails. */
+function ifFound(id: unknown, read: (id: string) => Promise<unknown>): Promise<unknown> {
+  return read(String(id)).then(
+    () => id,
+    ({ name }: Error) => (name === 'NoSuchEntityException' || name === 'NotFound' ? undefined : id),
+  );
 }
 
 /**

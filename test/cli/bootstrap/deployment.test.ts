@@ -56,24 +56,15 @@ test('a resource whose creation was interrupted is kept, not replaced', async ()
   await expect(deployment.plan()).rejects.toThrow(`Terraform would replace ${address}`);
 });
 
-test('a resource that Terraform cannot find is not imported', async () => {
-  const [first, second] = stack.resources('aws_iam_role').map(({ address }) => address);
-  appendFileSync(
-    join(folder, 'terraform'),
-    `if (args[0] === 'plan' && require('node:fs').readFileSync('imports.tf.json', 'utf8').includes('"${first}"')) {
-  console.log('${second}: Preparing import...\\nError: Cannot import non-existent remote object\\n  "${first}", the provider');
-  process.exit(1);
-}
-`,
-  );
+test('what exists is imported, and one plan is enough', async () => {
   await deployment.plan();
-  expect(commands().filter((command) => command === 'plan')).toHaveLength(2);
-  const imports = require(join(deployment.directory, 'imports.tf.json')).import.map(({ to }: { to: string }) => to);
-  expect(imports).toContain(second);
-  expect(imports).not.toContain(first);
+  expect(commands()).toEqual(['init', 'plan', 'show again.tfplan']);
+  const imports = JSON.parse(readFileSync(join(deployment.directory, 'imports.tf.json'), 'utf8')).import;
+  expect(imports).toContainEqual({ to: stack.resources('aws_kms_key')[0]!.address, id: 'key-1' });
+  expect(JSON.stringify(imports)).not.toContain('aws_s3_bucket');
 });
 
-test('another error of Terraform is reported', async () => {
+test('an error of Terraform is reported', async () => {
   const { address } = stack.resources('aws_iam_role')[0]!;
   appendFileSync(
     join(folder, 'terraform'),

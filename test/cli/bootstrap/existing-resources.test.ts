@@ -1,7 +1,7 @@
 import { existingResources } from '../../../cli/bootstrap/existing-resources';
 import type { State } from '../../../cli/bootstrap/state-store';
 import { synthesizeAll } from '../../all-stacks';
-import { type AwsAnswers, awsStub } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
 import { useAws } from '../use-aws';
 
 const { environments, stacks } = synthesizeAll();
@@ -21,7 +21,10 @@ useAws(() => stub.url);
 afterAll(() => stub.stop());
 
 async function ids(given: AwsAnswers, state?: State) {
-  answers = given;
+  const found = (name: string) => [name, { body: `<${name}Response><${name}Result/></${name}Response>` }];
+  const buckets = stack.resources('aws_s3_bucket').map(({ config }) => [`HEAD /${config['bucket']}`, {}]);
+  const iam = ['GetRole', 'GetPolicy', 'GetOpenIDConnectProvider'].map(found);
+  answers = { ...Object.fromEntries([...buckets, ...iam]), ...given };
   return (await existingResources(environment, stack, state)).map(({ id }) => id).sort();
 }
 const named = [
@@ -40,6 +43,18 @@ test('without a state, the key and all resources with unique names are imported'
 
 test('a key or alias that does not exist is not imported', async () => {
   expect(await ids({ DescribeKey: notFound, ListKeys: { body: { Keys: [] } } })).toEqual(named);
+});
+
+test('a bucket or role that does not exist is not imported, but one that cannot be read is', async () => {
+  const answered = await ids({
+    DescribeKey: key('Enabled'),
+    GetRole: noSuchEntity,
+    GetPolicy: noSuchEntity,
+    GetOpenIDConnectProvider: noSuchEntity,
+    'HEAD /strongroom-prod-plans-111122223333': { status: 404 },
+    'HEAD /strongroom-prod-state-111122223333': { status: 403 },
+  });
+  expect(answered).toEqual(['alias/strongroom-prod-state', 'key-1', 'strongroom-prod-state-111122223333']);
 });
 
 test('resources in the state are not imported again, unless their creation was interrupted', async () => {
