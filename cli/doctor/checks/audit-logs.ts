@@ -15,7 +15,8 @@ export const auditLogs: Check = {
     const uploads = [...(await uploadsOf(environment, now)), ...(await uploadsOf(environment, new Date(+now - DAY)))];
     const fix =
       'see the log of the leader: kubectl -n vault logs -l vault-active=true -c audit-upload, and -c audit-rotation';
-    if (uploads.length === 0) return failure('no upload since yesterday', fix);
+    if (uploads.length === 0)
+      return failure('no upload since yesterday', `a new Vault needs seven minutes. Otherwise, ${fix}`);
     const minutes = Math.floor((+now - Math.max(...uploads)) / 60_000);
     const found = `the last upload was ${minutes} minutes ago`;
     // The leader uploads its log every five minutes, even if it is empty (constructs/vault-server/sidecars.ts).

@@ -8,7 +8,12 @@ export const snapshotAge: Check = {
   id: 'snapshot',
   why: 'If the cluster fails, all changes since the last snapshot are lost.',
   run: (context) =>
-    ageIn(context, context.environment, 'see kubectl -n vault get jobs, and the log of the last vault-snapshot job'),
+    ageIn(
+      context,
+      context.environment,
+      'see kubectl -n vault get jobs, and the log of the last vault-snapshot job. To take one now: ' +
+        'kubectl -n vault create job snapshot-now --from=cronjob/vault-snapshot',
+    ),
 };
 
 export const snapshotCopyAge: Check = {
