@@ -28,7 +28,7 @@ interface SeedOptions {
 
 export async function seed(environment: string, { fromStdin, dryRun, json }: SeedOptions): Promise<void> {
   const { stacks } = synthesizeOne(environment);
-  const seedables = [...declaredSecrets(stacks).map(seedableSecret), ...seedableRoots(stacks)];
+  const seedables = seedablesOf(stacks);
   const { address, vault } = await connect(stacks);
   console.error(`Reading the secrets of ${environment} from Vault at ${address}`);
   const { waiting, settled } = await findWaiting(vault, seedables);
@@ -63,6 +63,10 @@ export interface Seedable {
 }
 
 type Waiting = Seedable & { readonly fields: KvFields };
+
+export function seedablesOf(stacks: readonly SynthesizedStack[]): readonly Seedable[] {
+  return [...declaredSecrets(stacks).map(seedableSecret), ...seedableRoots(stacks)];
+}
 
 export function seedableSecret(secret: DeclaredSecret): Seedable {
   return {

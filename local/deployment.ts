@@ -8,6 +8,8 @@ import { generateKey } from 'openpgp';
 import { Child } from '../cli/clients/process';
 import { VaultClient } from '../cli/clients/vault';
 import { poll } from '../cli/poll';
+import { askedFields, type Outcome } from '../cli/secrets';
+import { findWaiting, seedablesOf } from '../cli/seed';
 import type { Environment } from '../environments/environment';
 import { organization } from '../environments/organization';
 import { nameOf } from '../stacks/names';
@@ -23,13 +25,6 @@ import { logInPerson } from './vault-logins';
 import { findReader, readerPod } from './workload';
 
 const strongroom = resolve(__dirname, '../cli/bin.js');
-
-interface SeedOutcome {
-  readonly path: string;
-  readonly state: string;
-  readonly reason?: string;
-  readonly asked?: readonly string[];
-}
 
 /** Part of a deployment. */
 interface DeploymentStep {
@@ -47,13 +42,12 @@ export class Deployment {
     ...process.env,
     KUBECONFIG: join(regionFolder, 'kubeconfig'),
     CDKTF_OUTDIR: join(regionFolder, 'cdktf.out'),
-    // Terraform starts its providers many times, and they spend much of each start on collecting garbage.
-    GOGC: '400',
   };
   /** Exists from the first step on. */
   region!: Region;
   databases?: TenantDatabases;
-  private bootstrapped?: Promise<undefined>;
+  /** Commands that go on during later steps. */
+  private readonly unfinished: Promise<undefined>[] = [];
   private forward?: Child;
 
   constructor(
@@ -68,8 +62,7 @@ export class Deployment {
       { title: 'bootstrap: state bucket and roles of CI', work: (say) => this.bootstrap(say) },
       { title: 'apply the stacks of AWS and of the cluster', work: (say) => this.applyOutsideVault(say) },
       { title: 'initialize Vault', work: (say) => this.initialize(say) },
-      { title: 'create the IAM roles and databases of the tenants', work: () => this.prepareTenants() },
-      { title: 'apply the stacks of the tenants', work: (say) => this.applyTenants(say) },
+      { title: 'apply the stacks of the tenants, with their databases', work: (say) => this.applyTenants(say) },
       { title: 'write the first values of all secrets', work: () => this.seed() },
       { title: 'read a secret in a pod', work: () => this.readInPod() },
     ];
@@ -119,32 +112,29 @@ export class Deployment {
     return undefined;
   }
 
-  /** Does not wait for the last two resources of each bucket: its lifecycle rules, which take a minute, and then its policy. */
-  private bootstrap(say: Say): Promise<undefined> {
-    const stack = this.stacks.find(({ part }) => part === 'bootstrap')!;
-    const rules = stack.resources('aws_s3_bucket_lifecycle_configuration');
+  /** Starts a command of strongroom, and resolves at the first line of its output that `isEnough`. */
+  private startUntil(isEnough: (line: string) => boolean, say: Say, name: string): Promise<undefined> {
     return new Promise((resolve, reject) => {
-      const onLine = (line: string) => {
-        say(line);
-        const [, done, all] = /^(\d+) of (\d+) done$/.exec(line) ?? [];
-        if (Number(done) === Number(all) - 2 * rules.length) resolve(undefined);
-      };
-      this.bootstrapped = this.strongroom(onLine, 'bootstrap', this.environment.name, '--yes');
-      this.bootstrapped.then(resolve, reject);
+      const onLine = (line: string) => (isEnough(line) ? resolve(undefined) : say(line));
+      this.unfinished.push(this.strongroom(onLine, name, this.environment.name, '--yes'));
+      this.unfinished.at(-1)!.then(resolve, reject);
     });
   }
 
-  private async applyOutsideVault(say: Say): Promise<undefined> {
-    await this.become(organization.roles.breakGlass);
-    await this.strongroom(say, 'apply', this.environment.name, '--yes');
-    return this.bootstrapped;
+  /** Does not wait for the last two resources of each bucket: its lifecycle rules, which take a minute, and then its policy. */
+  private bootstrap(say: Say): Promise<undefined> {
+    const stack = this.stacks.find(({ part }) => part === 'bootstrap')!;
+    const enough = stack.allResources().length - 2 * stack.resources('aws_s3_bucket_lifecycle_configuration').length;
+    return this.startUntil((line) => line.startsWith(`${enough} of `), say, 'bootstrap');
   }
 
-  /** Logs in to AWS as another role. @param role Path and name */
-  private async become(role: string): Promise<void> {
+  /** Does not wait for the stacks that Vault does not need. The tenants do. */
+  private async applyOutsideVault(say: Say): Promise<undefined> {
     const { account, region } = this.environment;
-    const session = await new Iam(region).assumeRole(`arn:aws:iam::${account}:role/${role}`);
+    const session = await new Iam(region).assumeRole(`arn:aws:iam::${account}:role/${organization.roles.breakGlass}`);
     Object.assign(this.variables, sessionVariables(session));
+    const applied = this.startUntil((line) => /✔.*-vault-server/.test(line), say, 'apply');
+    return (await Promise.all([applied, this.prepareTenants()]))[0];
   }
 
   private async forwardPort(): Promise<void> {
@@ -167,7 +157,9 @@ export class Deployment {
     await this.reachVault();
     await createHolders(Object.keys(this.environment.recovery!.holders), this.holderKeys);
     const files = ['--keys', this.holderKeys, '--record', join(regionFolder, 'ceremony.json')];
-    await this.strongroom(say, 'init', this.environment.name, '--yes', ...files);
+    const command = [process.execPath, strongroom, 'init', this.environment.name, '--yes', ...files] as const;
+    // It would replace the files of stacks that are still being applied.
+    await this.execute(command, say, { CDKTF_OUTDIR: join(regionFolder, 'init.out') });
     this.variables['VAULT_TOKEN'] = await this.logInAs('ci-apply');
     return undefined;
   }
@@ -203,7 +195,7 @@ export class Deployment {
   }
 
   /** Creates what the stacks of the tenants expect: databases, and the IAM roles that no stack creates. */
-  private async prepareTenants(): Promise<string> {
+  private async prepareTenants(): Promise<void> {
     const named = this.stacks
       .flatMap((stack) => stack.resources('vault_aws_auth_backend_role'))
       .flatMap(({ config }) => texts(config['bound_iam_principal_arns']));
@@ -211,46 +203,44 @@ export class Deployment {
     const iam = new Iam(this.environment.region);
     for (const role of new Set(named)) if (!created.includes(role.split('/').at(-1))) await iam.createRole(role);
     this.databases = await this.region.createDatabases(this.stacks);
-    return this.databases.connections.map(({ name }) => name).join(', ');
   }
 
-  /** Terraform gets the first passwords of Vault's accounts in the databases. */
+  /** Terraform gets the first passwords of Vault's accounts in the databases. Meanwhile, CI configures single sign-on. */
   private async applyTenants(say: Say): Promise<undefined> {
+    const { id, secret } = this.region.identityProvider.client;
+    const client: Readonly<Record<string, string>> = { oidc_client_id: id, oidc_client_secret: secret };
     const tenants = this.stacks.flatMap(({ part }) => (part.startsWith('tenant-') ? part : []));
     const command = [process.execPath, strongroom, 'apply', this.environment.name, ...tenants, '--yes'] as const;
-    return this.execute(command, say, this.databases!.variables);
+    const applied = Promise.all(this.unfinished).then(() => this.execute(command, say, this.databases!.variables));
+    return (await Promise.all([applied, this.answerSeed((field) => client[field])]))[0];
   }
 
-  /** Writes the first values of all secrets. CI configures single sign-on. Then an operator logs in with it, and writes the rest. */
+  /** An operator logs in by single sign-on, and writes the first values of all secrets. A pod starts meanwhile, and waits for one. */
   private async seed(): Promise<string> {
-    const provider = this.region.identityProvider;
-    const { id, secret } = provider.client;
-    const client: Readonly<Record<string, string>> = { oidc_client_id: id, oidc_client_secret: secret };
-    await this.answerSeed((field) => client[field]);
+    const pod = readerPod(findReader(this.stacks), readFileSync(this.variables['VAULT_CACERT']!, 'utf8'));
+    await this.region.kubectl(['apply', '-f', '-'], pod);
     const person = 'operator';
     const groups = [this.environment.logins.oidc?.groups[person] ?? []].flat();
     const roles = this.stacks.flatMap((stack) => stack.resources('vault_jwt_auth_backend_role'));
     const role = roles.find(({ config }) => config['role_name'] === 'people')!.config;
     const login = { mount: 'oidc', role, person, groups };
-    this.variables['VAULT_TOKEN'] = await logInPerson(this.vault(), provider, login);
+    this.variables['VAULT_TOKEN'] = await logInPerson(this.vault(), this.region.identityProvider, login);
     // Vault's own client in Azure has no values, because the region has no Azure.
     return `${await this.answerSeed((_, path) => (path.endsWith('/azure/config') ? undefined : randomUUID()))} secrets`;
   }
 
   /** Answers what `strongroom seed` would ask a person. @param answer Value of a field. Without it, the secret is skipped. */
   private async answerSeed(answer: (field: string, path: string) => string | undefined): Promise<number> {
-    const seed = async (args: readonly string[], input = ''): Promise<readonly SeedOutcome[]> => {
-      const command = [strongroom, 'seed', this.environment.name, '--json', ...args];
-      const running = promisify(execFile)(process.execPath, command, { env: this.variables, maxBuffer: 2 ** 24 });
-      running.child.stdin?.end(input);
-      // The command fails as long as secrets wait for values.
-      return JSON.parse((await running.catch((error: { stdout: string }) => error)).stdout);
-    };
-    const answers = (await seed(['--dry-run'])).flatMap(({ path, asked = [] }) => {
-      const values = asked.map((field) => [field, answer(field, path)]);
-      return asked.length > 0 && values.every(([, value]) => value) ? [[path, Object.fromEntries(values)]] : [];
+    const { waiting } = await findWaiting(this.vault(this.variables['VAULT_TOKEN']), seedablesOf(this.stacks));
+    const answers = waiting.flatMap(({ path, fields }) => {
+      const values = askedFields(fields).map((field) => [field, answer(field, path)]);
+      return values.length > 0 && values.every(([, value]) => value) ? [[path, Object.fromEntries(values)]] : [];
     });
-    const outcomes = await seed(['--from-stdin'], JSON.stringify(Object.fromEntries(answers)));
+    const command = [strongroom, 'seed', this.environment.name, '--json', '--from-stdin'];
+    const running = promisify(execFile)(process.execPath, command, { env: this.variables });
+    running.child.stdin?.end(JSON.stringify(Object.fromEntries(answers)));
+    // The command fails as long as the token may not write all secrets.
+    const outcomes: readonly Outcome[] = JSON.parse((await running.catch((error: { stdout: string }) => error)).stdout);
     const failed = outcomes.find(({ state }) => state === 'failed');
     if (failed) throw new Error(`${failed.path}: ${failed.reason}`);
     return outcomes.filter(({ state }) => state === 'seeded').length;
@@ -258,9 +248,6 @@ export class Deployment {
 
   private async readInPod(): Promise<string> {
     const reader = findReader(this.stacks);
-    const manifest = join(regionFolder, 'reader.json');
-    writeFileSync(manifest, readerPod(reader, readFileSync(this.variables['VAULT_CACERT']!, 'utf8')));
-    await this.execute(['kubectl', 'apply', '-f', manifest]);
     const finished = ['--for=jsonpath={.status.phase}=Succeeded', '--timeout=60s'];
     await this.execute(['kubectl', 'wait', 'pod/reader', '--namespace', reader.namespace, ...finished]);
     return `${reader.namespace}/${reader.serviceAccount} reads ${reader.secret}`;

@@ -8,9 +8,6 @@ export type Say = (detail: string) => void;
 
 /** What is done one after the other, or side by side, before somebody's eyes. */
 export class Steps {
-  /** @param silent Shows nothing. */
-  constructor(private readonly silent = false) {}
-
   readonly failures: string[] = [];
   protected done = 0;
   protected leftOut = 0;
@@ -75,7 +72,6 @@ export class Steps {
       exitOnError: false,
       // Whoever starts processes ends them in good order: see cli/clients/process.ts.
       registerSignalListeners: false,
-      ...(this.silent && { renderer: 'silent' }),
       fallbackRenderer: 'simple',
       rendererOptions: { collapseSubtasks: false, collapseErrors: false, collapseSkips: false, timer: PRESET_TIMER },
       fallbackRendererOptions: { timer: PRESET_TIMER },

@@ -41,10 +41,7 @@ export async function enterRegion(
   env = process.env,
 ): Promise<number> {
   const steps = new Steps();
-  const find = async (say: Say) => {
-    await findPrograms(say);
-    return undefined;
-  };
+  const find = (say: Say) => findPrograms(say).then(() => undefined);
   await steps.run([steps.step('find or build the programs of a region', find)]);
   return steps.failures.length > 0 ? 1 : runInNamespaces(command, { ...env, ...regionVariables(environment) });
 }
@@ -78,7 +75,7 @@ This shell is inside the region, and logged in to AWS, to the cluster and to Vau
   kubectl get pods --all-namespaces
   vault status
   aws s3 ls
-  npx strongroom doctor ${environment}
+  npx strongroom plan ${environment} platform
 To delete the region, exit the shell. Logs: ${regionFolder}/logs
 `;
 }

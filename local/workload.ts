@@ -39,13 +39,9 @@ export function findReader(stacks: readonly SynthesizedStack[]): Reader {
   throw new Error('No tenant has a workload that reads a secret.');
 }
 
-/** Objects of a pod that logs in to Vault and reads the secret, as an application does. It prints no value. @param ca PEM */
+/** Objects of a pod that logs in to Vault and reads the secret as soon as it exists. It prints no value. @param ca PEM */
 export function readerPod(reader: Reader, ca: string): string {
-  const { objects, spec } = vaultClient(
-    reader,
-    'vault kv get -format=json "$SECRET" > /dev/null\necho "read $SECRET"',
-    ca,
-  );
+  const { objects, spec } = vaultClient(reader, 'until vault kv get "$SECRET" > /dev/null; do sleep 2; done', ca);
   const metadata = { name: 'reader', namespace: reader.namespace };
   const pod = { ...v1, kind: 'Pod', metadata, spec: { ...spec, restartPolicy: 'OnFailure' } };
   return JSON.stringify({ ...v1, kind: 'List', items: [...objects, pod] });

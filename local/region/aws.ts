@@ -5,10 +5,12 @@ import type { Environment } from '../../environments/environment';
 import { nameOf } from '../../stacks/names';
 import { authority, issue } from './authority';
 import { clusterUrls, Eks, type EksProps } from './eks';
+import { Iam } from './iam';
 import { startMoto } from './moto';
 import { regionFolder } from './namespaces';
 import { type Addresses, internet } from './network';
 import { type Command, downloads } from './programs';
+import { providerMirror } from './providers';
 
 /** Starts AWS under its own names: moto, and EKS of our own. */
 export async function startAws(
@@ -28,6 +30,11 @@ export async function startAws(
     certificateAuthority: readFileSync(authority().certificate, 'utf8'),
   };
   await server.untilReady(async () => (await fetch(`https://sts.${domain}/moto-api/`)).ok, 60);
+  // moto takes seconds to load these two at their first request.
+  const iam = new Iam(region);
+  void Promise.allSettled([
+    iam.query('iam', { Action: 'ListRoles' }).then(() => iam.query('ec2', { Action: 'DescribeVpcs' })),
+  ]);
 }
 
 /** Resolver of the VPC. It answers for AWS and for the identity providers of the environment. No other name exists. */
@@ -84,7 +91,9 @@ export function regionVariables({ region }: Environment): NodeJS.ProcessEnv {
     SSL_CERT_FILE: certificate,
     // For environments/local.ts.
     STRONGROOM_REGION_CA: certificate,
-    STRONGROOM_PROVIDER_MIRROR: downloads.providers,
+    STRONGROOM_PROVIDER_MIRROR: providerMirror(),
+    // Terraform, its providers and the API server spend much of their time on collecting garbage.
+    GOGC: '400',
     STRONGROOM_CHARTS: downloads.charts,
   };
 }

@@ -1,5 +1,4 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { once } from 'node:events';
 import type { IncomingMessage, Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { userOf } from './access-entries';
@@ -114,8 +113,9 @@ export class Eks {
   private readonly iam: Iam;
 
   private constructor(
-    private readonly server: Server,
+    server: Server,
     readonly url: string,
+    readonly stop: () => Promise<void>,
     private readonly props: EksProps,
   ) {
     this.iam = new Iam(props.region);
@@ -131,13 +131,8 @@ export class Eks {
 
   /** @param listener Where it listens. @default - on this machine only */
   static async start(props: EksProps, listener?: Listener): Promise<Eks> {
-    const { server, url } = await listen(listener);
-    return new Eks(server, url, props);
-  }
-
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    if (this.server.listening) await once(this.server.close(), 'close');
+    const { server, url, stop } = await listen(listener);
+    return new Eks(server, url, stop, props);
   }
 
   private async answer(request: IncomingMessage): Promise<{ status: number; body: Json }> {

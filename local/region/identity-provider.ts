@@ -1,5 +1,4 @@
 import { createHash, generateKeyPairSync, randomBytes, sign } from 'node:crypto';
-import { once } from 'node:events';
 import type { IncomingMessage, Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { type Listener, listen } from './listen';
@@ -18,8 +17,9 @@ export class IdentityProvider {
   private readonly logins = new Map<string, Login>();
 
   private constructor(
-    private readonly server: Server,
+    server: Server,
     readonly url: string,
+    readonly stop: () => Promise<void>,
   ) {
     server.on('request', async (request, response) => {
       const answer = await this.answer(request);
@@ -30,8 +30,8 @@ export class IdentityProvider {
 
   /** @param listener Where it listens. @default - on this machine only */
   static async start(listener?: Listener): Promise<IdentityProvider> {
-    const { server, url } = await listen(listener);
-    return new IdentityProvider(server, url);
+    const { server, url, stop } = await listen(listener);
+    return new IdentityProvider(server, url, stop);
   }
 
   /** Returns a token that is valid for five minutes. @param claims Can have `iss`. @default - the URL of this server */
@@ -55,11 +55,6 @@ export class IdentityProvider {
     const claims = { iss, sub: person, groups, aud: this.client.id, nonce: searchParams.get('nonce') };
     this.logins.set(code, { claims, challenge: searchParams.get('code_challenge') });
     return new URLSearchParams({ code, state: searchParams.get('state')! });
-  }
-
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    if (this.server.listening) await once(this.server.close(), 'close');
   }
 
   private async answer(request: IncomingMessage): Promise<object | undefined> {

@@ -12,16 +12,16 @@ export interface Listener {
 }
 
 /** Starts a server. @param listener @default - a free port of this machine, without TLS */
-export async function listen(listener?: Listener): Promise<{ readonly server: Server; readonly url: string }> {
-  if (listener) {
-    const { address, tls } = listener;
-    const server = createTlsServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) });
-    // Otherwise, Node can close an idle connection just when the API server uses it for a login.
-    server.keepAliveTimeout = 0;
-    await once(server.listen(443, address), 'listening');
-    return { server, url: `https://${address}` };
-  }
-  const server = createServer();
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return { server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+export async function listen(listener?: Listener) {
+  const tls = listener && { cert: readFileSync(listener.tls.certificate), key: readFileSync(listener.tls.key) };
+  const server: Server = tls ? createTlsServer(tls) : createServer();
+  // Otherwise, Node can close an idle connection just when the API server uses it for a login.
+  server.keepAliveTimeout = 0;
+  await once(server.listen(listener ? 443 : 0, listener?.address ?? '127.0.0.1'), 'listening');
+  const { address, port } = server.address() as AddressInfo;
+  const stop = async () => {
+    server.closeAllConnections();
+    if (server.listening) await once(server.close(), 'close');
+  };
+  return { server, url: tls ? `https://${address}` : `http://${address}:${port}`, stop };
 }

@@ -1,8 +1,9 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { readAutopilot } from '../../cli/clients/autopilot';
 import { Child } from '../../cli/clients/process';
 import { VaultClient } from '../../cli/clients/vault';
+import { poll } from '../../cli/poll';
 import type { RaftNode } from '../../cli/roll/rolling-restart';
 import type { Tool } from '../../local/toolchain';
 import { awsVariables } from './moto';
@@ -43,11 +44,12 @@ export class VaultNodes {
 
   /** @throws Error if no node is the leader in time. */
   async leader(seconds = 30): Promise<VaultNode> {
-    const deadline = Date.now() + seconds * 1000;
-    while (Date.now() < deadline) {
+    const active = async () => {
       for (const node of this.all) if ((await node.health()) === 'active') return node;
-      await sleep(50);
-    }
+      return 'none';
+    };
+    const leader = await poll(active, seconds, 0.05);
+    if (typeof leader !== 'string') return leader;
     throw new Error(`No node leads after ${seconds} s: ${(await this.describe()).join(', ')}`);
   }
 
@@ -57,12 +59,8 @@ export class VaultNodes {
 
   /** Waits until every node can vote. A new node can vote when it has been healthy for ten seconds. */
   async untilOneMayFail(token: string, seconds = 60): Promise<void> {
-    const deadline = Date.now() + seconds * 1000;
-    while (Date.now() < deadline) {
-      const { data } = await (await this.leaderAs(token)).expect('GET', 'sys/storage/raft/autopilot/state');
-      if (data.failure_tolerance > 0) return;
-      await sleep(500);
-    }
+    const tolerant = async () => ((await readAutopilot(await this.leaderAs(token))).failureTolerance > 0 ? {} : 'no');
+    if (typeof (await poll(tolerant, seconds)) !== 'string') return;
     throw new Error(`The cluster cannot lose a node after ${seconds} s: ${(await this.describe()).join(', ')}`);
   }
 

@@ -74,15 +74,11 @@ exec "$@"
     config: { Entrypoint: ['/bin/kubectl'], User: '65532:65532' },
   },
   node: { name: imageName(deployed.node), packages: ['nodejs', 'busybox-static'], config: { Entrypoint: ['node'] } },
-  gatekeeper: {
-    name: imageName(charts.gatekeeper.images.image),
-    program: { path: '/manager', find: (progress) => findClusterProgram('gatekeeper', progress) },
-    config: { Entrypoint: ['/manager'], User: '65532:65532' },
-  },
-  certManagerController: onlyProgram(certManager.image, 'cert-manager', 'controller'),
-  certManagerWebhook: onlyProgram(certManager['webhook.image'], 'cert-manager', 'webhook'),
-  certManagerInjector: onlyProgram(certManager['cainjector.image'], 'cert-manager', 'cainjector'),
-  certManagerCheck: onlyProgram(certManager['startupapicheck.image'], 'cert-manager', 'startupapicheck'),
+  gatekeeper: onlyProgram(charts.gatekeeper.images.image, 'gatekeeper', [], '/manager'),
+  certManagerController: onlyProgram(certManager.image, 'cert-manager', ['controller']),
+  certManagerWebhook: onlyProgram(certManager['webhook.image'], 'cert-manager', ['webhook']),
+  certManagerInjector: onlyProgram(certManager['cainjector.image'], 'cert-manager', ['cainjector']),
+  certManagerCheck: onlyProgram(certManager['startupapicheck.image'], 'cert-manager', ['startupapicheck']),
 } satisfies Record<string, Recipe>;
 
 /** Images that `local` does not deploy. The end-to-end run uses them. */
@@ -96,11 +92,7 @@ export const testRecipes = {
   alertmanager: onlyProgram(prometheus['alertmanager.alertmanagerSpec.image'], 'alertmanager'),
   kubeStateMetrics: onlyProgram(prometheus['kube-state-metrics.image'], 'kube-state-metrics'),
   blackboxExporter: onlyProgram(charts.blackboxExporter.images.image, 'blackbox-exporter'),
-  velero: {
-    name: imageName(charts.velero.images.image),
-    program: { path: '/velero', find: (progress) => findClusterProgram('velero', progress) },
-    config: { Entrypoint: ['/velero'], User: '65532:65532' },
-  },
+  velero: onlyProgram(charts.velero.images.image, 'velero', [], '/velero'),
   veleroPlugin: {
     name: imageName(deployed.veleroPlugin),
     program: {
@@ -112,9 +104,7 @@ export const testRecipes = {
   },
 } satisfies Record<string, Recipe>;
 
-/** An image with one program in `/bin`. */
-function onlyProgram(image: Image, program: ClusterProgram, ...args: readonly string[]): Recipe {
-  const path = `/bin/${program}`;
+function onlyProgram(image: Image, program: ClusterProgram, args: string[] = [], path = `/bin/${program}`): Recipe {
   return {
     name: imageName(image),
     program: { path, find: (progress) => findClusterProgram(program, progress) },

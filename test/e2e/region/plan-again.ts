@@ -19,8 +19,8 @@ export function planAgain(run: RegionRun, results: Results, logins: Logins): Lis
   return run.stacks.map((stack) =>
     results.check(`second plan of ${stack.name}`, async () => {
       const planner = await terraform(stack);
-      // `strongroom bootstrap` has a folder of its own.
-      if (stack.part === 'bootstrap') await planner.init(stack);
+      // `strongroom bootstrap` and the init ceremony had folders of their own.
+      await planner.init(stack);
       return requireEmpty(await planner.plan(stack));
     }),
   );

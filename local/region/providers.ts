@@ -1,0 +1,25 @@
+import { execFileSync } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { regionFolder } from './namespaces';
+import { downloads } from './programs';
+
+const script = `cd "$1"
+for provider in registry.terraform.io/hashicorp/*/*_linux_*.zip registry.terraform.io/hashicorp/*/*/linux_*; do
+  [ -e "$provider" ] || continue
+  folder=$(echo "$provider" | sed -E 's|terraform-provider-[a-z]+_([^_]+)_(.*)[.]zip|\\1/\\2|') from=$1/$provider
+  [ -d "$from" ] || { from=$2/$folder; mkdir -p "$from"; unzip -q "$provider" -d "$from"; }
+  mkdir -p "$3/$folder"
+  for program in "$from"/terraform-provider-*; do
+    printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$program" | install /dev/stdin "$3/$folder/\${program##*/}"
+  done
+done`;
+
+/**
+ * Returns a mirror whose providers are scripts that start those of the machine. Otherwise, Terraform would unpack the 700 MB of the AWS
+ * provider for each stack, and compute their checksum for each command.
+ */
+export function providerMirror(): string {
+  const mirror = join(regionFolder, 'mirror');
+  execFileSync('sh', ['-ec', script, 'mirror', resolve(downloads.providers), join(regionFolder, 'providers'), mirror]);
+  return mirror;
+}
