@@ -7,10 +7,10 @@ export DEBIAN_FRONTEND=noninteractive
 
 apt-get update
 apt-get install --yes --no-install-recommends awscli conntrack containerd containernetworking-plugins dnsmasq-base \
-  dumb-init iproute2 iptables openssl postgresql python3-venv redis-server runc unzip
+  dumb-init iproute2 iptables openssl postgresql python3-venv redis-server runc
 
 # Go downloads the version that each go.mod in tools/ names.
-apt-get install --yes --no-install-recommends ca-certificates curl golang-go
+apt-get install --yes --no-install-recommends ca-certificates curl golang-go unzip
 
 terraform=terraform_1.11.4_linux_$(dpkg --print-architecture).zip
 from=https://releases.hashicorp.com/terraform/1.11.4

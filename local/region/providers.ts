@@ -7,11 +7,12 @@ const script = `cd "$1"
 for provider in registry.terraform.io/hashicorp/*/*_linux_*.zip registry.terraform.io/hashicorp/*/*/linux_*; do
   [ -e "$provider" ] || continue
   folder=$(echo "$provider" | sed -E 's|terraform-provider-[a-z]+_([^_]+)_(.*)[.]zip|\\1/\\2|') from=$1/$provider
-  [ -d "$from" ] || { from=$2/$folder; mkdir -p "$from"; unzip -q "$provider" -d "$from"; }
+  [ -d "$from" ] || { from=$2/$folder; python3 -m zipfile --extract "$provider" "$from"; chmod +x "$from"/*; }
   mkdir -p "$3/$folder"
   for program in "$from"/terraform-provider-*; do
-    printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$program" | install /dev/stdin "$3/$folder/\${program##*/}"
+    printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$program" > "$3/$folder/\${program##*/}"
   done
+  chmod +x "$3/$folder"/*
 done`;
 
 /**

@@ -24,7 +24,6 @@ export const packages = {
   python3: 'python3-venv',
   'redis-server': 'redis-server',
   runc: 'runc',
-  unzip: 'unzip',
   [join(cniFolder, 'ptp')]: 'containernetworking-plugins',
 };
 

@@ -32,6 +32,7 @@ beforeEach(async () => {
   }));
   deployment = new Deployment(environments.find(({ name }) => name === 'dev')!, stack);
   mkdirSync(join(deployment.state.file, '..'), { recursive: true });
+  rmSync(deployment.state.file, { force: true });
   terraform = fakeTerraform(folder);
   path = process.env['PATH'];
   process.env['PATH'] = `${folder}:${path}`;
@@ -64,7 +65,8 @@ test('what exists is imported, and one plan is enough', async () => {
   expect(JSON.stringify(imports)).not.toContain('aws_s3_bucket');
 });
 
-test('an error of Terraform is reported', async () => {
+test('an error of Terraform is reported, and the state stays', async () => {
+  writeFileSync(deployment.state.file, JSON.stringify({ serial: 1, lineage: 'one', resources: [] }));
   const { address } = stack.resources('aws_iam_role')[0]!;
   appendFileSync(
     join(folder, 'terraform'),
