@@ -102,11 +102,12 @@ export class VaultClient {
   /**
    * Transfers binary data, for up to ten minutes. Follows the redirect of a standby to the active node.
    *
+   * @param type Content type of the bytes. @default - none
    * @throws VaultRefusal with Vault's message, unless the status is 2xx.
    * @throws Error if the active node cannot be reached from here.
    */
-  async transfer(method: 'GET' | 'POST', path: string, bytes?: Buffer): Promise<Buffer> {
-    const headers = { ...(this.token && { 'X-Vault-Token': this.token }) };
+  async transfer(method: 'GET' | 'POST', path: string, bytes?: Buffer, type?: string): Promise<Buffer> {
+    const headers = { ...(this.token && { 'X-Vault-Token': this.token }), ...(type && { 'Content-Type': type }) };
     const answer = await this.send(method, path, 600, bytes, headers).catch(
       ({ code, message }: NodeJS.ErrnoException) => {
         const hint = ['ENOTFOUND', 'EAI_AGAIN'].includes(code ?? '')
@@ -116,7 +117,9 @@ export class VaultClient {
       },
     );
     const { status, location, body } = answer;
-    if (status === 307 && location) return this.redirectedTo(new URL(location).origin).transfer(method, path, bytes);
+    if (status === 307 && location) {
+      return this.redirectedTo(new URL(location).origin).transfer(method, path, bytes, type);
+    }
     if (status < 300) return body;
     const errors = /^\s*\{/.test(body.toString('utf8', 0, 100)) ? JSON.parse(body.toString()).errors : [];
     throw new VaultRefusal(status, `${method} ${path}: ${status} ${errors.join('; ')}`);

@@ -37,11 +37,11 @@ export class OpenSsl {
     return this.run('x509', '-in', this.file('described.pem', certificate), '-noout', '-text');
   }
 
-  /** The question whether a certificate is still good, as base64 of DER. */
-  async ocspRequest(leaf: string, issuer: string): Promise<string> {
+  /** The question whether a certificate is still good, as DER. */
+  async ocspRequest(leaf: string, issuer: string): Promise<Buffer> {
     const question = join(this.folder, 'ocsp-request.der');
     await this.run('ocsp', ...this.about(leaf, issuer), '-no_nonce', '-reqout', question);
-    return readFileSync(question).toString('base64');
+    return readFileSync(question);
   }
 
   /** `good` or `revoked`, as the issuer signed. @throws Error where it is someone else's answer. */

@@ -95,7 +95,13 @@ export function smartDairyKeys(run: RegionRun, results: Results, logins: Logins)
         for (const address of [addresses.issuer, addresses.crl]) await download(run, address);
         const status = async () => {
           const asked = await openssl.ocspRequest(issued.certificate, issued.issuing_ca);
-          const answer = await download(run, `${addresses.ocsp}/${encodeURIComponent(asked)}`);
+          // Vault refuses a GET if the request has // in base64 (docs/limits.md).
+          const answer = await (await run.connect('')).transfer(
+            'POST',
+            pathOf(addresses.ocsp),
+            asked,
+            'application/ocsp-request',
+          );
           return openssl.ocspAnswer(answer, issued.certificate, issued.issuing_ca);
         };
         const before = await status();
@@ -130,9 +136,12 @@ async function addressesIn(openssl: OpenSsl, certificate: string) {
   };
 }
 
-/** Asks Vault without a token. What stands in front of it under the name in `address` serves the same paths. */
+/** The server in front of Vault, under the name in `address`, has the same paths. */
+const pathOf = (address: string) => new URL(address).pathname.replace('/v1/', '');
+
+/** Asks Vault without a token. */
 async function download(run: RegionRun, address: string): Promise<Buffer> {
-  const content = await (await run.connect('')).transfer('GET', new URL(address).pathname.replace('/v1/', ''));
+  const content = await (await run.connect('')).transfer('GET', pathOf(address));
   if (content.length === 0) throw new Error(`${address} is empty`);
   return content;
 }
