@@ -94,6 +94,7 @@ export function regionVariables({ region }: Environment): NodeJS.ProcessEnv {
     STRONGROOM_PROVIDER_MIRROR: providerMirror(),
     // Terraform, its providers and the API server spend much of their time on collecting garbage.
     GOGC: '400',
+    GOMEMLIMIT: '1536MiB',
     STRONGROOM_CHARTS: downloads.charts,
   };
 }
