@@ -102,7 +102,10 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
         await velero(run, 'backup', 'create', '--from-schedule', 'daily');
       });
     }),
-    results.check('alert: audit logs are not uploaded', () => monitoring.raises(['VaultAuditNotUploaded'])),
+    results.check('alert: audit logs are not uploaded', () =>
+      // The twenty attempts of the uploader can take longer than one wait.
+      monitoring.raises(['VaultAuditNotUploaded'], () => sleep(240_000)),
+    ),
     results.check('alert: a pod fits on no node, and the receiver refuses that alert', () =>
       monitoring.raises(['PodPending', 'AlertsNotDelivered'], async () => {
         monitoring.refused = 'PodPending';
