@@ -91,7 +91,7 @@ export function regionVariables({ region }: Environment): NodeJS.ProcessEnv {
     SSL_CERT_FILE: certificate,
     // For environments/local.ts.
     STRONGROOM_REGION_CA: certificate,
-    STRONGROOM_PROVIDER_MIRROR: providerMirror(),
+    STRONGROOM_PROVIDER_MIRROR: providerMirror(downloads.providers, regionFolder),
     // Terraform, its providers and the API server spend much of their time on collecting garbage.
     GOGC: '400',
     GOMEMLIMIT: '1536MiB',

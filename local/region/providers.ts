@@ -1,7 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { regionFolder } from './namespaces';
-import { downloads } from './programs';
 
 const script = `cd "$1"
 for provider in registry.terraform.io/hashicorp/*/*_linux_*.zip registry.terraform.io/hashicorp/*/*/linux_*; do
@@ -16,11 +14,11 @@ for provider in registry.terraform.io/hashicorp/*/*_linux_*.zip registry.terrafo
 done`;
 
 /**
- * Returns a mirror whose providers are scripts that start those of the machine. Otherwise, Terraform would unpack the 700 MB of the AWS
+ * Writes a mirror into `folder`, whose providers are scripts that start those of `source`. Otherwise, Terraform would unpack the 700 MB of the AWS
  * provider for each stack, and compute their checksum for each command.
  */
-export function providerMirror(): string {
-  const mirror = join(regionFolder, 'mirror');
-  execFileSync('sh', ['-ec', script, 'mirror', resolve(downloads.providers), join(regionFolder, 'providers'), mirror]);
+export function providerMirror(source: string, folder: string): string {
+  const mirror = join(folder, 'mirror');
+  execFileSync('sh', ['-ec', script, 'mirror', resolve(source), join(folder, 'providers'), mirror]);
   return mirror;
 }

@@ -11,5 +11,5 @@ test('a workload is found with a secret that it may read', () => {
 
 test('its pod prints no value of the secret', () => {
   const pod = readerPod(findReader(stacks), 'certificate');
-  expect(pod).toContain('vault kv get -format=json \\"$SECRET\\" > /dev/null');
+  expect(pod).toContain('vault kv get \\"$SECRET\\" > /dev/null');
 });
