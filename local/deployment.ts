@@ -42,6 +42,7 @@ export class Deployment {
     ...process.env,
     KUBECONFIG: join(regionFolder, 'kubeconfig'),
     CDKTF_OUTDIR: join(regionFolder, 'cdktf.out'),
+    STRONGROOM_LOGS: join(regionFolder, 'logs/stacks'),
   };
   /** Exists from the first step on. */
   region!: Region;
@@ -205,14 +206,14 @@ export class Deployment {
     this.databases = await this.region.createDatabases(this.stacks);
   }
 
-  /** Terraform gets the first passwords of Vault's accounts in the databases. Meanwhile, CI configures single sign-on. */
+  /** CI configures single sign-on first. Terraform gets the first passwords of Vault's accounts in the databases. */
   private async applyTenants(say: Say): Promise<undefined> {
     const { id, secret } = this.region.identityProvider.client;
     const client: Readonly<Record<string, string>> = { oidc_client_id: id, oidc_client_secret: secret };
     const tenants = this.stacks.flatMap(({ part }) => (part.startsWith('tenant-') ? part : []));
     const command = [process.execPath, strongroom, 'apply', this.environment.name, ...tenants, '--yes'] as const;
-    const applied = Promise.all(this.unfinished).then(() => this.execute(command, say, this.databases!.variables));
-    return (await Promise.all([applied, this.answerSeed((field) => client[field])]))[0];
+    await Promise.all([...this.unfinished, this.answerSeed((field) => client[field])]);
+    return this.execute(command, say, this.databases!.variables);
   }
 
   /** An operator logs in by single sign-on, and writes the first values of all secrets. A pod starts meanwhile, and waits for one. */

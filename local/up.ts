@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { colour } from '../cli/output';
+import { poll } from '../cli/poll';
 import { loadEnvironments } from '../environments';
 import type { Environment } from '../environments/environment';
 import { environmentNamed, synthesizeOne } from '../synth/synthesize';
@@ -57,9 +58,9 @@ async function deploy(environment: Environment, command: readonly string[]): Pro
   }
   const failed = steps.failures.length > 0;
   if (failed && (command.length > 0 || !process.stdin.isTTY)) process.exit(1);
-  const state = failed
-    ? colour.red('A step failed.')
-    : colour.green(`'${name}' is deployed, with Vault ${(await deployment.vault().health()).version}.`);
+  const vault = failed ? undefined : await poll(() => deployment.vault().health(), 10);
+  const version = typeof vault === 'object' ? `, with Vault ${vault.version}` : '';
+  const state = failed ? colour.red('A step failed.') : colour.green(`'${name}' is deployed${version}.`);
   if (command.length === 0) console.log(welcome(name, state));
   const [program = process.env['SHELL'] ?? 'sh', ...args] = command;
   const env = { ...deployment.variables, STRONGROOM_REGION: name };

@@ -40,8 +40,8 @@ export interface ResourceChange {
   };
 }
 
-/** Gets `<stack>.log` for each stack. It is next to the folder of the synthesis, so commands in a region write nothing into the checkout. */
-export const logFolder = join(process.env['CDKTF_OUTDIR'] || 'cdktf.out', '../.strongroom/logs');
+/** Gets `<stack>.log` for each stack. A region names its own, because root's files in the checkout would block the user's commands. */
+export const logFolder = process.env['STRONGROOM_LOGS'] || '.strongroom/logs';
 
 const planFile = 'again.tfplan';
 const registry = 'registry.terraform.io/hashicorp';

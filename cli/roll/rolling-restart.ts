@@ -68,7 +68,7 @@ type PlanProps = Omit<RollingRestartProps, 'takeSnapshot'>;
  *
  * @returns the health of the cluster, or why it cannot lose a node.
  */
-async function settledHealth({ nodes, log, timeoutSeconds = 30 }: PlanProps) {
+async function settledHealth({ nodes, log, timeoutSeconds = 30 }: Omit<PlanProps, 'version'>) {
   const health = await clusterHealth(nodes).catch(({ message }: Error) => message);
   if (typeof health !== 'string') return health;
   const seconds = Math.min(timeoutSeconds, 30);
@@ -127,7 +127,7 @@ export async function rollingRestart(props: RollingRestartProps): Promise<readon
   const restarted: RaftNode[] = [];
   while (restarted.length < pending.length) {
     // The leader can change at any time.
-    const health = await settledHealth(props);
+    const health = await settledHealth({ nodes, log });
     if (typeof health === 'string') throw new Error(`Stopped: ${health}. ${again}`);
     const left = pending.filter((node) => !restarted.includes(node));
     const next = left.find((node) => node !== health.leader) ?? health.leader;

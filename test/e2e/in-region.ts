@@ -91,9 +91,7 @@ export async function deployAndCheck(
     ]);
   }
   writeFileSync(countsFile(part), JSON.stringify(results));
-  for (const logs of ['logs', '.strongroom/logs'].map((name) => join(regionFolder, name)).filter(existsSync)) {
-    cpSync(logs, join(runFolder, part), { recursive: true });
-  }
+  cpSync(join(regionFolder, 'logs'), join(runFolder, part), { recursive: true });
   process.exit();
 }
 
