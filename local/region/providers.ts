@@ -14,8 +14,8 @@ for provider in registry.terraform.io/hashicorp/*/*_linux_*.zip registry.terrafo
 done`;
 
 /**
- * Writes a mirror into `folder`, whose providers are scripts that start those of `source`. Otherwise, Terraform would unpack the 700 MB of the AWS
- * provider for each stack, and compute their checksum for each command.
+ * Writes a provider mirror into `folder`. Each provider in it is a script that starts the real one from `source`.
+ * Otherwise, Terraform would unpack the 700 MB of the AWS provider for each stack, and compute its checksum for each command.
  */
 export function providerMirror(source: string, folder: string): string {
   const mirror = join(folder, 'mirror');
