@@ -13,6 +13,7 @@ export function endPlatform(run: AccountRun, results: Results): ListrTask[] {
   return [
     { title: 'stop Vault', task: () => run.vault?.stop() },
     results.check('destroy: the stacks are deleted, and the bucket with their states after them', async (say) => {
+      await run.terraform();
       unknown = await inNoState(run);
       const { code, text } = await destroy(say);
       if (code !== 0) throw new Error(`it failed with ${code}: ${text.slice(-2000)}`);

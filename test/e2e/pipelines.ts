@@ -22,7 +22,10 @@ export function pipelines(run: AccountRun, results: Results): ListrTask[] {
     if (!jobs) throw new Skip('the first job could not start');
     return jobs;
   };
-  const kms = () => new KMSClient(awsAccess(run.environment));
+  const kms = () => {
+    if (!run.applied.has(run.stack('seal'))) throw new Skip('the key was not created');
+    return new KMSClient(awsAccess(run.environment));
+  };
   const KeyId = `alias/${unsealKeyAlias(name)}`;
   const description = async () => (await kms().send(new DescribeKeyCommand({ KeyId }))).KeyMetadata!.Description;
   const changeByHand = async () => {

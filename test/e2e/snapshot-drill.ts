@@ -15,7 +15,7 @@ import { planRestore, readCanary, restore, saveSnapshot } from '../../cli/snapsh
 import { beforeRestore, type ListedSnapshot, SnapshotStore, type StoredSnapshot } from '../../cli/snapshot/store';
 import { unsealKeyAlias } from '../../stacks/names';
 import type { AccountRun } from './account-run';
-import type { Results } from './results';
+import { type Results, Skip } from './results';
 import {
   type Contents,
   contentsOf,
@@ -47,7 +47,7 @@ export function snapshotDrill(run: AccountRun, results: Results): ListrTask[] {
 class SnapshotDrill {
   private readonly store: SnapshotStore;
   private readonly s3: S3Client;
-  private saved!: ListedSnapshot;
+  private saved?: ListedSnapshot;
   private before!: Contents;
 
   constructor(private readonly run: AccountRun) {
@@ -76,7 +76,7 @@ class SnapshotDrill {
   }
 
   async damaged(): Promise<string> {
-    const { archive } = await this.store.read('latest');
+    const { archive } = await this.latest();
     const changed = gunzipSync(archive);
     changed[changed.length / 2]! ^= 1;
     const all: Readonly<Record<string, Buffer>> = {
@@ -85,14 +85,14 @@ class SnapshotDrill {
       'This is not a Vault snapshot': gzipSync(Buffer.from('something else')),
     };
     for (const [refusal, damaged] of Object.entries(all)) {
-      const snapshot = { ...(await this.store.read('latest')), archive: damaged };
+      const snapshot = { ...(await this.latest()), archive: damaged };
       await refused(this.plan(snapshot, false), refusal);
     }
     return Object.keys(all).join(', ');
   }
 
   async forbidden(): Promise<string> {
-    const snapshot = await this.store.read('latest');
+    const snapshot = await this.latest();
     await refused(this.plan({ ...snapshot, cluster: { name: 'foreign', id: '0' } }, false), 'is from the cluster');
     const kms = new KMSClient(awsAccess(this.run.environment));
     const KeyId = openSnapshot(snapshot.archive).sealKeys[0]!.split('/').at(-1)!;
@@ -108,11 +108,11 @@ class SnapshotDrill {
     const was = await readValue(vault, 0);
     const written = await overwrite(vault, 0);
     this.run.secrets.push(written);
-    const plan = await this.plan(await this.store.read('latest'), false);
+    const plan = await this.plan(await this.latest(), false);
     const { seconds, savedAs } = await restore(plan, () => {});
     if ((await readValue(await this.vault(), 0)) !== was) throw new Error('the value of the snapshot is not back');
     if (!savedAs.endsWith(beforeRestore)) throw new Error(`what was there is called ${savedAs}`);
-    if ((await this.store.read('latest')).name !== this.saved.name) throw new Error('it is the latest now');
+    if ((await this.latest()).name !== this.saved?.name) throw new Error('it is the latest now');
     openSnapshot((await this.store.read(savedAs)).archive);
     return `open and led after ${seconds.toFixed(1)} s; ${savedAs} has what was there`;
   }
@@ -132,7 +132,7 @@ class SnapshotDrill {
     await nodes.untilOneMayFail(init.root_token);
 
     const empty = this.clientOf((await nodes.leader()).address, init.root_token);
-    const snapshot = await this.store.read('latest');
+    const snapshot = await this.latest();
     await refused(this.plan(snapshot, false, empty), '--from-other-cluster');
     const { seconds } = await restore(await this.plan(snapshot, true, empty), () => {});
     const vault = await this.vault();
@@ -153,6 +153,7 @@ class SnapshotDrill {
 
   /** For the bucket to be destroyed. AWS would refuse this: the bucket's policy lets nobody. */
   async removeAll(): Promise<string> {
+    if (!this.saved) throw new Skip('no snapshot was saved');
     const Bucket = this.store.bucket;
     // It denies every removal.
     await this.s3.send(new DeleteBucketPolicyCommand({ Bucket }));
@@ -161,6 +162,11 @@ class SnapshotDrill {
       await this.s3.send(new DeleteObjectCommand({ Bucket, Key, VersionId, BypassGovernanceRetention: true }));
     }
     return `${Versions.length} objects`;
+  }
+
+  private async latest(): Promise<StoredSnapshot> {
+    if (!this.saved) throw new Skip('no snapshot was saved');
+    return this.store.read('latest');
   }
 
   private async plan(snapshot: StoredSnapshot, fromOtherCluster: boolean, vault?: VaultClient) {
