@@ -103,8 +103,9 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
       });
     }),
     results.check('alert: audit logs are not uploaded', () =>
-      // The twenty attempts of the uploader can take longer than one wait.
-      monitoring.raises(['VaultAuditNotUploaded'], () => sleep(240_000)),
+      monitoring.raises(['VaultAuditNotUploaded'], () =>
+        monitoring.finds('kube_pod_container_status_restarts_total{container="audit-upload"} > 0'),
+      ),
     ),
     results.check('alert: a pod fits on no node, and the receiver refuses that alert', () =>
       monitoring.raises(['PodPending', 'AlertsNotDelivered'], async () => {
@@ -144,11 +145,7 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
   const showsSealed = (nodes: number) => {
     const { panels } = vaultDashboard({ namespace: 'vault', nodes: run.environment.vault.nodes });
     const query = panels.find(({ title }) => title === 'Vault sealed')!.queries['nodes'];
-    return until(
-      async () =>
-        (await monitoring.query(`(${query}) == ${nodes}`)).length > 0 ||
-        `the panel does not show ${nodes} sealed nodes`,
-    );
+    return monitoring.finds(`(${query}) == ${nodes}`);
   };
   const ofVault = () => [
     results.phase('While Vault works', whileVaultWorks, Number.POSITIVE_INFINITY),
@@ -156,6 +153,8 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
       const raised = await monitoring.raises(['VaultSealed', 'VaultCannotLoseNode', 'DrainBlocked'], () =>
         run.root.expect('PUT', 'sys/seal'),
       );
+      // Gatekeeper's budget raises the same alert.
+      await monitoring.finds('ALERTS{alertname="DrainBlocked",alertstate="firing",namespace="vault"}');
       await showsSealed(1);
       const targets = await monitoring.query('up{job="vault"} == 1');
       if (targets.length !== 3) throw new Error(`Prometheus reads ${targets.length} nodes`);

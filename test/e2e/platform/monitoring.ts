@@ -72,6 +72,11 @@ export class Monitoring {
     return (await this.ask('query', { query })).result;
   }
 
+  /** Waits until a query has a result. */
+  finds(query: string): Promise<void> {
+    return until(async () => (await this.query(query)).length > 0 || `Prometheus has no result for ${query}`);
+  }
+
   /** Names of the alerts that fire, or wait for their `for:`. */
   async active(): Promise<readonly string[]> {
     return [...new Set((await this.query('ALERTS')).map(({ metric }) => metric['alertname']!))];
