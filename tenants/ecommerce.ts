@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
-import { WorkloadIdentity } from '../constructs/cluster/workload-identity';
 import { Deployment } from '../constructs/delivery/deployment';
 import { SecretStore } from '../constructs/delivery/external-secrets';
+import { WorkloadRole } from '../constructs/delivery/workload-role';
 import { AwsAuth } from '../constructs/vault/auth/aws-auth';
 import { AwsLogin } from '../constructs/vault/auth/aws-login';
 import type { TokenLifetime } from '../constructs/vault/auth/token-lifetime';
@@ -149,20 +149,14 @@ export class Ecommerce extends Construct {
   private service(name: string, token = TOKEN, role = `ecommerce-${name}`): Workload {
     const { account, cluster } = this.props;
     const principal = new Workload(this, `ecommerce-${name}`, { namespace: NAMESPACE, serviceAccount: name, token });
-    const iamRole = `${cluster}-ecommerce-${name}`;
-    const identity = new WorkloadIdentity(principal, 'Identity', {
-      name: iamRole,
-      namespace: NAMESPACE,
-      serviceAccount: name,
-      method: { podIdentity: { clusterName: cluster } },
-    });
+    const iamRole = new WorkloadRole(principal, { cluster });
     const login = new AwsLogin(principal, {
       auth: this.aws,
       role,
-      iamRoles: [`arn:aws:iam::${account}:role/${iamRole}`],
+      iamRoles: [`arn:aws:iam::${account}:role/${iamRole.name}`],
       token: TOKEN,
     });
-    login.node.addDependency(identity);
+    login.node.addDependency(iamRole);
     return principal;
   }
 

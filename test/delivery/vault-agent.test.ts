@@ -93,3 +93,7 @@ test('a variable needs a restart, and a field that is delivered', () => {
     'env: has a field that is not delivered.',
   );
 });
+
+test('a file with subPath, which would never change, is refused', () => {
+  expect(() => delivered('operator', { subPath: 'api_key' } as object)).toThrow("there is no 'subPath' here.");
+});
