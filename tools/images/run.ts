@@ -4,6 +4,7 @@ import { counted, table } from '../../cli/output';
 import { cacheFolder } from '../../local/cache';
 import { Steps } from '../../local/progress';
 import { runProgram } from '../../synth/run-program';
+import { csiImages } from '../../test/e2e/delivery/csi-images';
 import { standIn } from '../../test/e2e/delivery/stand-in-image';
 import { type BuiltImage, buildImage } from './build';
 import { recipes, testRecipes } from './images';
@@ -14,7 +15,7 @@ runProgram(async () => {
   const built: BuiltImage[] = [];
   const steps = new Steps();
   await steps.run(
-    Object.values({ ...recipes, ...testRecipes, standIn }).map((recipe) =>
+    Object.values({ ...recipes, ...testRecipes, ...csiImages, standIn }).map((recipe) =>
       steps.step(recipe.name, async (say) => {
         const image = await buildImage(recipe, folder, say);
         built.push(image);
