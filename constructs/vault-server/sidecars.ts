@@ -107,7 +107,7 @@ export function auditRotation(image: string, { volume, folder, sizeGiB }: AuditL
 export function auditUpload({ volume, folder, trail }: AuditLog): Container {
   const script = [
     `cd ${folder}`,
-    'waiting=0',
+    'emptied=$(date +%s)',
     'while sleep 30; do',
     '  for log in audit-*.gz closed-*.log; do',
     '    [ -e "$log" ] || continue',
@@ -117,8 +117,8 @@ export function auditUpload({ volume, folder, trail }: AuditLog): Container {
     '    case $log in *.gz) mv "$log" uploaded/ ;; *) rm "$log" ;; esac',
     '  done',
     '  set -- audit-*.gz closed-*.log',
-    '  if [ -e "$1" ] || [ -e "$2" ]; then waiting=$((waiting + 1)); else waiting=0; fi',
-    '  [ "$waiting" -lt 20 ]',
+    '  [ -e "$1" ] || [ -e "$2" ] || emptied=$(date +%s)',
+    '  [ $(($(date +%s) - emptied)) -lt 600 ]',
     'done',
   ];
   return {

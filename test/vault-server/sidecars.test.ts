@@ -196,7 +196,8 @@ test.skipIf(cannotMount)('a log on a full volume is uploaded without being compr
 describe('audit log upload', () => {
   const container = auditUpload(auditLog);
 
-  function run(aws: string, rounds = 2) {
+  /** @param uploadSeconds How far each call of `aws` moves the clock. */
+  function run(aws: string, rounds = 2, uploadSeconds = 0) {
     const files = {
       'audit-20261122T101500Z.log.gz': 'closed',
       'audit-20261122T102000Z.log': 'not yet',
@@ -205,7 +206,7 @@ describe('audit log upload', () => {
     const { folder, calls } = runSidecar(container, {
       files,
       pauses: ['mkdir uploaded', ...Array(rounds - 1).fill('')],
-      programs: { aws },
+      programs: { aws, date: `echo $(($(grep -c ^sleep $CALLS) * 30 + $(grep -c ^aws $CALLS) * ${uploadSeconds}))` },
     });
     return {
       rounds: calls.filter((call) => call.startsWith('sleep')).length - 1,
@@ -233,5 +234,9 @@ describe('audit log upload', () => {
   test('the container ends when a log has waited for ten minutes', () => {
     expect(run('exit 1', 30).rounds).toBe(19);
     expect(run('[ $(grep -c ^aws $CALLS) -gt 18 ]', 30).rounds).toBe(30);
+  });
+
+  test('the time of uploads that hang counts too', () => {
+    expect(run('exit 1', 30, 170).uploads).toHaveLength(3);
   });
 });
