@@ -102,11 +102,6 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
         await velero(run, 'backup', 'create', '--from-schedule', 'daily');
       });
     }),
-    results.check('alert: audit logs are not uploaded', () =>
-      monitoring.raises(['VaultAuditNotUploaded'], () =>
-        monitoring.finds('kube_pod_container_status_restarts_total{container="audit-upload"} > 0'),
-      ),
-    ),
     results.check('alert: a pod fits on no node, and the receiver refuses that alert', () =>
       monitoring.raises(['PodPending', 'AlertsNotDelivered'], async () => {
         monitoring.refused = 'PodPending';
@@ -149,6 +144,8 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
   };
   const ofVault = () => [
     results.phase('While Vault works', whileVaultWorks, Number.POSITIVE_INFINITY),
+    // After the others, because its ten minutes began when the compliance checks restarted Vault.
+    results.check('alert: audit logs are not uploaded', () => monitoring.raises(['VaultAuditNotUploaded'])),
     results.check('alert: a node is sealed, and stays among the three targets', async () => {
       const raised = await monitoring.raises(['VaultSealed', 'VaultCannotLoseNode', 'DrainBlocked'], () =>
         run.root.expect('PUT', 'sys/seal'),
