@@ -7,7 +7,6 @@ import { type Cluster, DescribeClusterCommand, EKSClient } from '@aws-sdk/client
 import type { Environment } from '../../environments/environment';
 import { nameOf } from '../../stacks/names';
 import { awsAccess, awsRefusal } from './aws';
-import { type CredentialPlugin, kubectlLogin } from './kubectl-login';
 import { Child } from './process';
 
 /** Fields that Kubernetes objects have in common. */
@@ -39,10 +38,7 @@ export interface PortForward {
 
 /** Runs `kubectl` with one context, which stays the same if the user switches to another. */
 export class Kubectl {
-  private constructor(
-    private readonly context: string,
-    private readonly login: ReturnType<typeof kubectlLogin>,
-  ) {}
+  private constructor(private readonly context: string) {}
 
   /**
    * Uses the current context.
@@ -66,7 +62,7 @@ export class Kubectl {
         `kubectl is configured for ${server ?? 'no cluster'}, but ${cluster} is at ${endpoint}. ${login}`,
       );
     }
-    return new Kubectl(context, kubectlLogin(config.users?.[0]?.user.exec));
+    return new Kubectl(context);
   }
 
   /** Returns the output. @throws Error with the last line of kubectl's error output. Its cause is all of it. */
@@ -80,9 +76,8 @@ export class Kubectl {
   }
 
   private async send(args: readonly string[], input?: string): Promise<string> {
-    const { options, env } = await this.login();
     try {
-      return await execute(['--context', this.context, ...options, ...args], input, env);
+      return await execute(['--context', this.context, ...args], input);
     } catch (error) {
       const { stderr, message } = error as Error & { readonly stderr?: string };
       const cause = stderr?.trim() || message.trim();
@@ -126,11 +121,10 @@ export class Kubectl {
 interface KubeConfig {
   readonly 'current-context'?: string;
   readonly clusters?: readonly { readonly cluster: { readonly server: string } }[] | null;
-  readonly users?: readonly { readonly user: { readonly exec?: CredentialPlugin } }[] | null;
 }
 
-async function execute(args: readonly string[], input?: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
-  const options = { env: { ...process.env, ...env }, timeout: 120_000, maxBuffer: 64 * 1024 * 1024 };
+async function execute(args: readonly string[], input?: string): Promise<string> {
+  const options = { env: process.env, timeout: 120_000, maxBuffer: 64 * 1024 * 1024 };
   const running = promisify(execFile)('kubectl', args, options);
   // If kubectl ends before it has read its input, its exit code says so.
   running.child.stdin?.on('error', () => {}).end(input);
