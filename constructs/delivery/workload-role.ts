@@ -1,4 +1,5 @@
 import { WorkloadIdentity, type WorkloadIdentityProps } from '../cluster/workload-identity';
+import { eksClusterName } from '../formats';
 import { instanceOf } from '../props';
 import { checkArgument } from '../vault/arguments';
 import { Workload } from '../vault/workload';
@@ -10,11 +11,12 @@ export interface WorkloadRoleProps extends Pick<WorkloadIdentityProps, 'policySt
 
 /** The IAM role of a workload's pods. They get it by EKS Pod Identity, so their service account needs no annotation. */
 export class WorkloadRole extends WorkloadIdentity {
-  /** `<cluster>-<workload>`. CI can create no roles with another beginning. */
+  /** `<cluster>-<workload>`. CI can create only roles with this prefix. */
   readonly name: string;
 
   constructor(workload: Workload, props: WorkloadRoleProps) {
     checkArgument('WorkloadRole', 'workload', instanceOf(Workload, 'a Workload'), workload);
+    checkArgument(workload, 'cluster', eksClusterName, props?.cluster);
     const { cluster: clusterName, ...permissions } = props;
     const { namespace, serviceAccount } = workload;
     const name = `${clusterName}-${workload.node.id}`;

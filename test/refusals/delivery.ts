@@ -2,6 +2,7 @@ import { CsiDriver } from '../../constructs/delivery/csi';
 import { Deployment } from '../../constructs/delivery/deployment';
 import { ExternalSecretsOperator } from '../../constructs/delivery/external-secrets-operator';
 import { VaultSecretsOperator } from '../../constructs/delivery/vault-secrets-operator';
+import { WorkloadRole } from '../../constructs/delivery/workload-role';
 import { KvEngine } from '../../constructs/vault/engines/kv-engine';
 import { asked } from '../../constructs/vault/engines/kv-field';
 import { Workload } from '../../constructs/vault/workload';
@@ -40,6 +41,11 @@ export const delivery: Samples = {
     }),
     make: (stack, props) =>
       new Deployment(new Workload(stack, 'payment', { namespace: 'shop', serviceAccount: 'payment' }), props),
+  },
+  WorkloadRoleProps: {
+    props: () => ({ cluster: 'strongroom-dev' }),
+    make: (stack, props) =>
+      new WorkloadRole(new Workload(stack, 'payment', { namespace: 'shop', serviceAccount: 'payment' }), props),
   },
   VaultSecretsOperatorProps: {
     props: () => ({ chart: { chart: 'vault-secrets-operator', version: '1.4.1' } }),
