@@ -7,6 +7,7 @@ import { type Cluster, DescribeClusterCommand, EKSClient } from '@aws-sdk/client
 import type { Environment } from '../../environments/environment';
 import { nameOf } from '../../stacks/names';
 import { awsAccess, awsRefusal } from './aws';
+import { KubectlLogin, type KubeUser } from './kubectl-login';
 import { Child } from './process';
 
 /** Fields that Kubernetes objects have in common. */
@@ -38,7 +39,10 @@ export interface PortForward {
 
 /** Runs `kubectl` with one context, which stays the same if the user switches to another. */
 export class Kubectl {
-  private constructor(private readonly context: string) {}
+  private constructor(
+    private readonly context: string,
+    private readonly login: KubectlLogin,
+  ) {}
 
   /**
    * Uses the current context.
@@ -62,7 +66,7 @@ export class Kubectl {
         `kubectl is configured for ${server ?? 'no cluster'}, but ${cluster} is at ${endpoint}. ${login}`,
       );
     }
-    return new Kubectl(context);
+    return new Kubectl(context, new KubectlLogin(config.users?.[0]?.user));
   }
 
   /** Returns the output. @throws Error with the last line of kubectl's error output. Its cause is all of it. */
@@ -77,7 +81,9 @@ export class Kubectl {
 
   private async send(args: readonly string[], input?: string): Promise<string> {
     try {
-      return await execute(['--context', this.context, ...args], input);
+      return await this.login.call(({ options, env }) =>
+        execute(['--context', this.context, ...options, ...args], input, env),
+      );
     } catch (error) {
       const { stderr, message } = error as Error & { readonly stderr?: string };
       const cause = stderr?.trim() || message.trim();
@@ -121,10 +127,11 @@ export class Kubectl {
 interface KubeConfig {
   readonly 'current-context'?: string;
   readonly clusters?: readonly { readonly cluster: { readonly server: string } }[] | null;
+  readonly users?: readonly { readonly user: KubeUser }[] | null;
 }
 
-async function execute(args: readonly string[], input?: string): Promise<string> {
-  const options = { env: process.env, timeout: 120_000, maxBuffer: 64 * 1024 * 1024 };
+async function execute(args: readonly string[], input?: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
+  const options = { env: { ...process.env, ...env }, timeout: 120_000, maxBuffer: 64 * 1024 * 1024 };
   const running = promisify(execFile)('kubectl', args, options);
   // If kubectl ends before it has read its input, its exit code says so.
   running.child.stdin?.on('error', () => {}).end(input);
