@@ -1,6 +1,7 @@
+import { z } from 'zod';
 import { WorkloadIdentity, type WorkloadIdentityProps } from '../cluster/workload-identity';
 import { eksClusterName } from '../formats';
-import { instanceOf } from '../props';
+import { checkProps, instanceOf } from '../props';
 import { checkArgument } from '../vault/arguments';
 import { Workload } from '../vault/workload';
 
@@ -9,6 +10,13 @@ export interface WorkloadRoleProps extends Pick<WorkloadIdentityProps, 'policySt
   readonly cluster: string;
 }
 
+/** `WorkloadIdentity` checks the permissions. */
+const schema = z.strictObject({
+  cluster: eksClusterName,
+  policyStatements: z.unknown().optional(),
+  managedPolicyArns: z.unknown().optional(),
+});
+
 /** The IAM role of a workload's pods. They get it by EKS Pod Identity, so their service account needs no annotation. */
 export class WorkloadRole extends WorkloadIdentity {
   /** `<cluster>-<workload>`. CI can create only roles with this prefix. */
@@ -16,7 +24,7 @@ export class WorkloadRole extends WorkloadIdentity {
 
   constructor(workload: Workload, props: WorkloadRoleProps) {
     checkArgument('WorkloadRole', 'workload', instanceOf(Workload, 'a Workload'), workload);
-    checkArgument(workload, 'cluster', eksClusterName, props?.cluster);
+    checkProps(workload, schema, props);
     const { cluster: clusterName, ...permissions } = props;
     const { namespace, serviceAccount } = workload;
     const name = `${clusterName}-${workload.node.id}`;

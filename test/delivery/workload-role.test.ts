@@ -14,3 +14,12 @@ test('the IAM role of a workload has its name, and is for its service account on
     service_account: 'payment',
   });
 });
+
+test('a role cannot be given to another service account', () => {
+  const props = { cluster: 'strongroom-dev', serviceAccount: 'other' };
+  expect(() =>
+    Template.of(
+      (stack) => new WorkloadRole(new Workload(stack, 'one', { namespace: 'shop', serviceAccount: 'one' }), props),
+    ),
+  ).toThrow("there is no 'serviceAccount' here");
+});
