@@ -108,17 +108,18 @@ export function auditUpload({ volume, folder, trail }: AuditLog): Container {
   const script = [
     `cd ${folder}`,
     'emptied=$(date +%s)',
+    'in_time() { [ $(($(date +%s) - emptied)) -lt 600 ]; }',
     'while sleep 30; do',
     '  for log in audit-*.gz closed-*.log; do',
     '    [ -e "$log" ] || continue',
     '    time=${log#*-}',
     '    aws s3api put-object --bucket "$BUCKET" --key "$FOLDER/${time%%T*}/$HOSTNAME-${time#*T}" --body "$log" \\',
-    '      --checksum-algorithm SHA256 > /dev/null || continue',
+    '      --checksum-algorithm SHA256 > /dev/null || { in_time; continue; }',
     '    case $log in *.gz) mv "$log" uploaded/ ;; *) rm "$log" ;; esac',
     '  done',
     '  set -- audit-*.gz closed-*.log',
     '  [ -e "$1" ] || [ -e "$2" ] || emptied=$(date +%s)',
-    '  [ $(($(date +%s) - emptied)) -lt 600 ]',
+    '  in_time',
     'done',
   ];
   return {

@@ -197,8 +197,9 @@ describe('audit log upload', () => {
   const container = auditUpload(auditLog);
 
   /** @param uploadSeconds How far each call of `aws` moves the clock. */
-  function run(aws: string, rounds = 2, uploadSeconds = 0) {
+  function run(aws: string, rounds = 2, uploadSeconds = 0, more: Readonly<Record<string, string>> = {}) {
     const files = {
+      ...more,
       'audit-20261122T101500Z.log.gz': 'closed',
       'audit-20261122T102000Z.log': 'not yet',
       'audit.log': '',
@@ -238,5 +239,10 @@ describe('audit log upload', () => {
 
   test('the time of uploads that hang counts too', () => {
     expect(run('exit 1', 30, 170).uploads).toHaveLength(3);
+  });
+
+  test('the container does not try all waiting logs before it ends', () => {
+    const many = Object.fromEntries([1, 2, 3, 4, 5, 6].map((day) => [`audit-2026110${day}T000000Z.log.gz`, '']));
+    expect(run('exit 1', 30, 170, many).uploads).toHaveLength(4);
   });
 });

@@ -131,6 +131,9 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
         await sleep(1000);
       }),
     ),
+    results.check('alert: requests take three seconds', () =>
+      repeating(['VaultSlow'], () => run.root.call('GET', 'sys/pprof/profile?seconds=3', { seconds: 20 })),
+    ),
     results.check('alert: a client logs in for each request', () =>
       repeating(['VaultManyTokens'], () =>
         Promise.all(Array.from({ length: 20 }, () => new Logins(run).jwt('github', 'ci-plan'))),
