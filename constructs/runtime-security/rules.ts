@@ -32,30 +32,19 @@ const belowAny = (folders: readonly string[]) => folders.map((folder) => `fd.nam
 
 /** Programs in the images of Vault's pods: those of the entrypoint, probes, sidecars, and jobs. */
 const vaultPrograms = [
-  ...['vault', 'dumb-init', 'docker-entrypoi', 'sh', 'busybox', 'aws', 'python3', 'kubectl', 'node'],
-  ...[
-    'awk',
-    'cat',
-    'chown',
-    'cp',
-    'cut',
-    'date',
-    'df',
-    'grep',
-    'gzip',
-    'hostname',
-    'id',
-    'mkdir',
-    'mv',
-    'nc',
-    'pgrep',
-    'pidof',
-  ],
-  ...['pkill', 'rm', 'sed', 'sha256sum', 'sleep', 'stat', 'tar', 'tr', 'uname', 'wc', 'wget'],
+  ...['pause', 'vault', 'dumb-init', 'docker-entrypoi', 'sh', 'busybox', 'aws', 'python3', 'kubectl', 'node'],
+  ...['awk', 'cat', 'chown', 'cp', 'curl', 'cut', 'date', 'df', 'grep', 'gzip', 'hostname', 'id', 'mkdir', 'mv'],
+  ...['nc', 'pgrep', 'pidof', 'pkill', 'rm', 'sed', 'sha256sum', 'sleep', 'stat', 'tar', 'tr', 'uname', 'wc', 'wget'],
 ];
 
-/** Programs among them that read keys, data and the token of the IAM role. */
-const vaultReaders = ['vault', 'sha256sum', 'gzip', 'aws', 'python3'];
+const roleToken = '/var/run/secrets/eks.amazonaws.com/';
+
+/** Vault reads all of its files. Each sidecar reads one. */
+const knownReads = [
+  'proc.name = vault',
+  '(proc.name = sha256sum and fd.name endswith /tls.crt)',
+  `(proc.name in (aws, python3) and fd.name startswith ${roleToken})`,
+];
 
 export function falcoRules({ namespace, folders }: VaultPlace): readonly FalcoRule[] {
   const inVault = `${inContainer} and k8s.ns.name = ${namespace}`;
@@ -69,9 +58,7 @@ export function falcoRules({ namespace, folders }: VaultPlace): readonly FalcoRu
     {
       name: "Vault's files read by another program",
       description: 'A program other than Vault reads its data, its TLS key, or the token of its IAM role.',
-      condition:
-        `open_read and ${inVault} and not proc.name in (${vaultReaders.join(', ')}) and ` +
-        `(${belowAny([...folders, '/var/run/secrets/eks.amazonaws.com/'])})`,
+      condition: `open_read and ${inVault} and (${belowAny([...folders, roleToken])}) and not (${knownReads.join(' or ')})`,
       priority: 'CRITICAL',
     },
     {
