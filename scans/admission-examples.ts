@@ -46,6 +46,7 @@ export const refusedObjects: Readonly<Record<string, readonly Block[]>> = {
   K8sRequiredResources: [
     pod('without-memory-limit', {}, { resources: { requests: resources.requests } }),
     pod('without-requests', {}, { resources: { limits: resources.limits } }),
+    pod('with-zeros', {}, { resources: { requests: { cpu: '0', memory: '0' }, limits: { memory: '0' } } }),
     pod('first-without-limit', { initContainers: [{ ...container, name: 'first', resources: {} }] }),
   ],
   K8sPSPPrivilegedContainer: [secured('privileged', { privileged: true })],

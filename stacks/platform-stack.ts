@@ -13,6 +13,7 @@ import { PlanAccess } from '../constructs/platform/plan-access';
 import { PublicIngress, staysPrivate } from '../constructs/platform/public-ingress';
 import { releasePolicy } from '../constructs/platform/release-policy';
 import { RestrictedNamespace } from '../constructs/platform/restricted-namespace';
+import { tokenPolicy } from '../constructs/platform/token-policy';
 import type { Environment } from '../environments/environment';
 import { charts } from '../environments/versions';
 import { awsProvider } from './aws-provider';
@@ -70,7 +71,7 @@ export class PlatformStack extends EnvironmentStack {
     const releases = new CustomResources(this, 'release-policy', {
       name: 'release-policy',
       namespace: platform.vaultNamespace,
-      resources: [...releasePolicy, ...staysPrivate(platform.vaultNamespace)],
+      resources: [...releasePolicy, ...tokenPolicy, ...staysPrivate(platform.vaultNamespace)],
     });
     releases.node.addDependency(namespaces.get(platform.vaultNamespace)!);
     new EncryptedStorageClass(this, 'storage-class', { name: platform.storageClass, kmsKeyArn: cluster.volumeKeyArn });

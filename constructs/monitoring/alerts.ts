@@ -20,6 +20,15 @@ export function monitoringAlerts(namespace: string) {
       fix: 'See the reason on the page Target health of Prometheus: `kubectl -n monitoring port-forward svc/prometheus-operated 9090`.',
     },
     {
+      name: 'ClusterMetricsMissing',
+      severity: 'critical',
+      query: `absent(kube_node_info{namespace="${namespace}"})`,
+      for: '10m',
+      problem:
+        'Prometheus gets no metrics from kube-state-metrics, so alerts about snapshots, audit logs and nodes cannot fire.',
+      fix: 'See the page Target health of Prometheus. If the sample limit is exceeded, find the namespace with too many objects: `kubectl get pods,cronjobs,pdb -A`.',
+    },
+    {
       name: 'AlertsNotDelivered',
       severity: 'critical',
       query: `increase(alertmanager_notifications_failed_total{namespace="${namespace}"}[15m]) > 0`,

@@ -26,8 +26,10 @@ export const admissionRules: readonly AdmissionRule[] = [
   {
     kind: 'K8sRequiredResources',
     containers: 'except ephemeral',
-    admits:
-      "c.?resources.?limits.?memory.hasValue() && ['cpu', 'memory'].all(r, c.?resources.?requests[?r].hasValue())",
+    // For Kubernetes, zero means no limit, and uses no quota.
+    admits: ['limits.?memory', 'requests.?cpu', 'requests.?memory']
+      .map((field) => `string(c.?resources.?${field}.orValue('0')) != '0'`)
+      .join(' && '),
     fix: 'Set resources.requests.cpu, resources.requests.memory and resources.limits.memory.',
   },
   {
@@ -95,7 +97,7 @@ export const admissionRules: readonly AdmissionRule[] = [
     kind: 'K8sExternalIPs',
     object: 'Service',
     admits: 'size(object.spec.?externalIPs.orValue([])) == 0',
-    fix: 'Remove externalIPs, and use the type LoadBalancer.',
+    fix: 'Remove externalIPs, and use an Ingress.',
   },
   {
     kind: 'K8sRequiredLabels',

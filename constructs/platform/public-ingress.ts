@@ -80,7 +80,10 @@ export class PublicIngress extends Construct {
   }
 }
 
-const scheme = 'service.beta.kubernetes.io/aws-load-balancer-scheme';
+/** Without the class, EKS itself creates a public load balancer. Without the scheme, older annotations decide. */
+const isInternal =
+  "object.spec.?loadBalancerClass.orValue('') == 'service.k8s.aws/nlb' && " +
+  "object.metadata.?annotations[?'service.beta.kubernetes.io/aws-load-balancer-scheme'].orValue('') == 'internal'";
 
 /** Refuses every way to publish the Services of a namespace on the internet. */
 export function staysPrivate(namespace: string) {
@@ -96,7 +99,7 @@ export function staysPrivate(namespace: string) {
       matchConditions: [{ name: 'in-namespace', expression: `object.metadata.namespace == '${namespace}'` }],
       validations: [
         {
-          expression: `object.kind != 'Ingress' && object.metadata.?annotations[?'${scheme}'].orValue('internal') == 'internal'`,
+          expression: `object.kind != 'Ingress' && (object.spec.?type.orValue('') != 'LoadBalancer' || ${isInternal})`,
           message: `Nothing in ${namespace} can be public. For clients outside the cluster, use vault.loadBalancer of the environment.`,
         },
       ],

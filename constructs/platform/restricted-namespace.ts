@@ -36,7 +36,7 @@ export interface RestrictedNamespaceProps {
    * Whether its pods may use the host of their nodes, as agents do. The admission policies of the platform must allow it too. @default false
    */
   readonly hostAccess?: boolean;
-  /** The most that all pods together may request. @default - no limit */
+  /** The most that all pods together may request. It also allows 25 pods for each core, and no Service that opens a port of a node or a load balancer. @default - no limit */
   readonly quota?: { readonly cpu: number; readonly memoryGiB: number };
 }
 
@@ -74,6 +74,8 @@ const schema = z.strictObject({
   hostAccess: z.boolean().exactOptional(),
   quota: z.strictObject({ cpu: whole(1, 10_000), memoryGiB: whole(1, 100_000) }).exactOptional(),
 } satisfies PropSchemas<RestrictedNamespaceProps>);
+
+const withMetrics = ['pods', 'cronjobs.batch', 'poddisruptionbudgets.policy'];
 
 const dns = {
   to: [
@@ -118,7 +120,18 @@ export class RestrictedNamespace extends Construct {
     const memory = `${quota.memoryGiB}Gi`;
     new ResourceQuotaV1(this, 'Quota', {
       metadata: { name: 'quota', namespace: name },
-      spec: { hard: { 'requests.cpu': `${quota.cpu}`, 'requests.memory': memory, 'limits.memory': memory } },
+      spec: {
+        hard: {
+          'requests.cpu': `${quota.cpu}`,
+          'requests.memory': memory,
+          'limits.memory': memory,
+          // Each has metrics, and Prometheus ignores kube-state-metrics if it has too many.
+          ...Object.fromEntries(withMetrics.map((kind) => [`count/${kind}`, `${25 * quota.cpu}`])),
+          // They would publish a pod without the TLS of an Ingress.
+          'services.loadbalancers': '0',
+          'services.nodeports': '0',
+        },
+      },
       dependsOn: [created],
     });
   }

@@ -123,15 +123,32 @@ test('a service account cannot change the releases of Helm', () => {
   expect(refusals(write('arn:aws:sts::111122223333:assumed-role/apply/job', release, { owner: 'helm' }))).toEqual([]);
 });
 
+test('an operator that can create Secrets cannot get the token of another service account', () => {
+  const create = (type: string) => ({
+    ...{
+      what: '',
+      namespace: 'kube-system',
+      resource: 'secrets',
+      user: 'system:serviceaccount:cert-manager:cert-manager',
+    },
+    object: { kind: 'Secret', metadata: { name: 'any' }, type },
+  });
+  expectRefused(create('kubernetes.io/service-account-token'));
+  expect(refusals(create('kubernetes.io/tls'))).toEqual([]);
+});
+
 test('nothing of Vault can be public', () => {
   const scheme = 'service.beta.kubernetes.io/aws-load-balancer-scheme';
-  const create = (kind: 'Ingress' | 'Service', namespace: string, annotations: object = {}) => ({
+  const create = (kind: 'Ingress' | 'Service', namespace: string, annotations: object = {}, spec: object = {}) => ({
     ...{ what: '', namespace, resource: kind === 'Ingress' ? 'ingresses' : 'services' },
-    object: { kind, metadata: { name: 'vault', namespace, annotations } },
+    object: { kind, metadata: { name: 'vault', namespace, annotations }, spec },
   });
   expectRefused(create('Ingress', 'vault'));
-  expectRefused(create('Service', 'vault', { [scheme]: 'internet-facing' }));
-  expect(refusals(create('Service', 'vault', { [scheme]: 'internal' }))).toEqual([]);
+  const balanced = { type: 'LoadBalancer', loadBalancerClass: 'service.k8s.aws/nlb' };
+  expectRefused(create('Service', 'vault', { [scheme]: 'internet-facing' }, balanced));
+  expectRefused(create('Service', 'vault', { [scheme.replace('scheme', 'internal')]: 'false' }, balanced));
+  expectRefused(create('Service', 'vault', { [scheme]: 'internal' }, { type: 'LoadBalancer' }));
+  expect(refusals(create('Service', 'vault', { [scheme]: 'internal' }, balanced))).toEqual([]);
   expect(refusals(create('Service', 'vault'))).toEqual([]);
   expect(refusals(create('Ingress', 'shop'))).toEqual([]);
 });

@@ -62,7 +62,16 @@ test('a quota limits what all pods request together', () => {
   expect(template().resources('kubernetes_resource_quota_v1')).toEqual([]);
   const quota = template({ quota: { cpu: 4, memoryGiB: 8 } }).resource('kubernetes_resource_quota_v1');
   expect(quota['spec']).toEqual({
-    hard: { 'requests.cpu': '4', 'requests.memory': '8Gi', 'limits.memory': '8Gi' },
+    hard: {
+      'requests.cpu': '4',
+      'requests.memory': '8Gi',
+      'limits.memory': '8Gi',
+      'count/pods': '100',
+      'count/cronjobs.batch': '100',
+      'count/poddisruptionbudgets.policy': '100',
+      'services.loadbalancers': '0',
+      'services.nodeports': '0',
+    },
   });
 });
 

@@ -177,5 +177,18 @@ export function problems(run: RegionRun, results: Results, monitoring: Monitorin
   return [
     results.check('the rules wait 30 s instead of minutes', async () => void (await monitoring.shortenWaits())),
     results.phase('Problems', () => [results.phase('Gatekeeper', ofPlatform), results.phase('Vault', ofVault)], 2),
+    results.check('alert: kube-state-metrics stops', () =>
+      monitoring.raises(['ClusterMetricsMissing'], () =>
+        run.kubectl(
+          'scale',
+          'deployments',
+          '-n',
+          'monitoring',
+          '-l',
+          'app.kubernetes.io/name=kube-state-metrics',
+          '--replicas=0',
+        ),
+      ),
+    ),
   ];
 }
