@@ -63,6 +63,8 @@ export const fields = z.strictObject({
   monitoring: monitoring.prefault({}),
   /** Argo CD, which applies `manifests/<environment>` from Git, and the External Secrets Operator. @default - left out */
   gitops: gitops.default(false),
+  /** Ways of delivery whose operators stay, although no delivery uses them any more. docs/delivery.md says when. @default - none */
+  formerWays: distinct(z.enum(['operator', 'csi', 'store'])).default([]),
   /** Tenants of this environment's Vault, by their names in tenants/index.ts. @default - none */
   tenants: distinct(
     z.enum(tenantNames, {

@@ -5,6 +5,7 @@ import { Deployment } from '../constructs/delivery/deployment';
 import { SecretStore } from '../constructs/delivery/external-secrets';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
+import { WorkloadRole } from '../constructs/delivery/workload-role';
 import { argoCd } from '../constructs/platform/argo-cd';
 import { refuse } from '../constructs/props';
 import type { Workload } from '../constructs/vault/workload';
@@ -21,6 +22,9 @@ export const operatorPorts = {
   [argoCd]: 8082,
 } as const;
 export type Operator = keyof typeof operatorPorts;
+
+/** Pods get the credentials of their IAM role from this address. */
+const podIdentityAgent = '169.254.170.23/32';
 
 /**
  * What the deliveries of tenants need from the platform. An environment has only the operators that it uses.
@@ -46,6 +50,13 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
     const callsVault = one instanceof Delivery ? one.by === 'agent' : one.callsVault;
     if (callsVault) namespaces[namespace] = { ...namespaces[namespace]!, vault: true };
   }
+  for (const { workload } of ofTenants.filter((one) => one instanceof WorkloadRole)) {
+    // Without it, the namespace is one that its team creates.
+    const settings = namespaces[workload.namespace];
+    if (!settings) continue;
+    const connects = { ...settings.connects, 80: [...new Set([...(settings.connects[80] ?? []), podIdentityAgent])] };
+    namespaces[workload.namespace] = { ...settings, connects };
+  }
   const stores = ofTenants.filter((one) => one instanceof SecretStore).filter(({ login }) => exists(login));
   for (const store of stores) {
     const { namespace } = store.login;
@@ -55,10 +66,12 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
     given,
     inPods.filter((one) => one instanceof Deployment),
   );
-  const uses = (way: Delivery['by']) => inPods.some((one) => one instanceof Delivery && one.by === way);
+  const uses = (way: Exclude<Delivery['by'], SecretStore>) =>
+    given.formerWays.some((former) => former === way) ||
+    inPods.some((one) => one instanceof Delivery && one.by === way);
   const used: Readonly<Record<Operator, boolean>> = {
     [vaultSecretsOperator.namespace]: uses('operator'),
-    [externalSecrets]: stores.length > 0 || given.gitops !== false,
+    [externalSecrets]: stores.length > 0 || given.formerWays.includes('store') || given.gitops !== false,
     [csiDriver]: uses('csi'),
     'cert-manager': uses('cert-manager'),
     [argoCd]: given.gitops !== false,

@@ -1,6 +1,7 @@
 import { TerraformStack } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import { ArgoApplication } from '../constructs/delivery/argo-application';
+import { SecretStore } from '../constructs/delivery/external-secrets';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { argoCd, managedKinds } from '../constructs/platform/argo-cd';
 import { ResourceSet } from '../constructs/platform/custom-resources';
@@ -26,6 +27,10 @@ export function misplacedObjects(environment: Environment, ofTenants: readonly I
     if (first !== owner)
       mistakes.add(`${first.node.path} and ${owner.node.path} both have the ${what}. Give each its own.`);
   };
+  const claimNamespace = (namespace: string, user: IConstruct) => {
+    claim(`namespace '${namespace}'`, TerraformStack.of(user));
+    if (!isKnownNamespace(namespace, environment)) mistakes.add(unknownNamespace(user, namespace, environment.name));
+  };
   for (const set of ofTenants.filter((one) => one instanceof ResourceSet)) {
     for (const { kind, metadata } of set.objects) {
       const { name, namespace } = metadata;
@@ -35,12 +40,11 @@ export function misplacedObjects(environment: Environment, ofTenants: readonly I
           `${set.node.path}: Argo CD cannot create the ${kind} '${name}'. Give it a workload without argoApplication.`,
         );
       }
-      if (!namespace) continue;
-      claim(`namespace '${namespace}'`, TerraformStack.of(set));
-      if (!isKnownNamespace(namespace, environment)) {
-        mistakes.add(unknownNamespace(set, namespace, environment.name));
-      }
+      if (namespace) claimNamespace(namespace, set);
     }
+  }
+  for (const store of ofTenants.filter((one) => one instanceof SecretStore)) {
+    for (const namespace of store.namespaces ?? []) claimNamespace(namespace, store);
   }
   return [...mistakes];
 }

@@ -83,7 +83,8 @@ export class Delivery extends Construct {
     this.onChange = props.onChange;
     const { by } = this;
     const login = by instanceof SecretStore ? by.login : workload;
-    if (!login.defaultPolicy && by !== 'cert-manager') {
+    // cert-manager has a login of its own, and Vault would refuse the empty policy of the workload.
+    if (!login.defaultPolicy || by === 'cert-manager') {
       login.allowOwnToken();
       if (source.kind === 'creds') login.allow(this, 'sys/leases/renew', 'update');
     }
@@ -159,11 +160,12 @@ function schemaFor({ fields, kind, certificate }: Source, { argoApplication }: W
     error: ({ input }) => `${shown(input)} is not possible here. Use 'operator', 'agent', 'csi' or a SecretStore.`,
   });
   const by = kind === 'kv' ? store : deliverers;
+  const whole = 'is not possible for a certificate, which is always delivered as tls.crt and tls.key. Remove it.';
   return z
     .strictObject({
       as: deliveryName,
-      fields: listOf(z.enum(fields)).exactOptional(),
-      env: z.record(variableName, z.enum(fields)).exactOptional(),
+      fields: (certificate ? z.never(whole) : listOf(z.enum(fields))).exactOptional(),
+      env: (certificate ? z.never(whole) : z.record(variableName, z.enum(fields))).exactOptional(),
       by: by.exactOptional(),
       onChange: z.enum(['restart', 'reloads-itself']),
     } satisfies PropSchemas<DeliveryProps<string, Deliverer>>)
@@ -180,6 +182,10 @@ function schemaFor({ fields, kind, certificate }: Source, { argoApplication }: W
     .refine(({ env = {}, fields }) => !fields || Object.values(env).every((field) => fields.includes(field)), {
       path: ['env'],
       error: 'has a field that is not delivered. Add it to fields.',
+    })
+    .refine(({ by }) => by !== 'cert-manager' || certificate!.ttl.toSeconds() >= 3600, {
+      path: ['by'],
+      error: "cert-manager needs a ttl of at least an hour. Raise that of the role, or use 'operator'.",
     })
     .refine(({ by }) => !argoApplication || by === 'agent' || by instanceof SecretStore, {
       path: ['by'],

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { z } from 'zod';
-import { dnsLabel, image, variableName, whole } from '../formats';
+import { dnsLabel, image, secretSuffix, variableName, whole } from '../formats';
 import { defineKind } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 import { checkArgument } from '../vault/arguments';
@@ -19,7 +19,7 @@ import {
 } from './vault-agent';
 
 export interface DeploymentProps {
-  /** Name of the image, with its registry and tag. */
+  /** Name of the image, with its registry and tag. Its `USER` must be a number other than 0. */
   readonly image: string;
   /** Port for HTTP requests. A pod gets requests while it answers `GET /ready` with 200. */
   readonly port: number;
@@ -48,7 +48,15 @@ const schema = z.strictObject({
   image,
   port: whole(1024, 65_535),
   command: z.tuple([z.string()], z.string()).exactOptional(),
-  env: z.record(variableName, z.string()).exactOptional(),
+  env: z
+    .record(
+      variableName.refine(
+        (name) => !secretSuffix.test(name),
+        'would be visible in code, plans and state. Deliver the secret with env.',
+      ),
+      z.string(),
+    )
+    .exactOptional(),
   agentImage: image.exactOptional(),
   callsVault: z.boolean().exactOptional(),
   replicas: whole(1, 100).exactOptional(),

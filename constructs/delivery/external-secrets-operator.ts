@@ -49,7 +49,10 @@ export class ExternalSecretsOperator extends Construct {
         processClusterExternalSecret: false,
         processClusterPushSecret: false,
         processPushSecret: false,
-        rbac: { serviceAccountTokenCreate: false },
+        // Otherwise, whoever may edit a namespace could ask for everything that its store can read.
+        rbac: { serviceAccountTokenCreate: false, aggregateToEdit: false, aggregateToAdmin: false },
+        // Otherwise, it logs in for each secret, every minute.
+        vault: { enableTokenCache: true },
         metrics: { service: { enabled: true } },
         resources: sized('128Mi'),
         webhook: { ...replicated, resources: sized('64Mi') },

@@ -1,13 +1,14 @@
 import { Construct } from 'constructs';
 import { z } from 'zod';
-import { kubernetesName } from '../formats';
+import { kubernetesName, list, namespace } from '../formats';
 import { type CustomResource, defineKind } from '../platform/custom-resources';
 import { clusterSecretStore } from '../platform/kinds/cluster-secret-store';
 import { externalSecret } from '../platform/kinds/external-secret';
 import { secretStore } from '../platform/kinds/secret-store';
-import { newId } from '../props';
+import { instanceOf, newId } from '../props';
 import { Acl } from '../vault/acl/acl';
-import type { Workload } from '../vault/workload';
+import { checkArgument } from '../vault/arguments';
+import { Workload } from '../vault/workload';
 import { publishedCaName } from '../vault-server/published-ca';
 import type { Delivery, Source } from './delivery';
 import { apiPath, vaultAddress } from './vault-agent';
@@ -30,9 +31,11 @@ export class SecretStore extends Construct {
    */
   constructor(
     readonly login: Workload,
-    readonly name: string = login.serviceAccount,
-    private readonly namespaces?: readonly string[],
+    readonly name: string = login?.serviceAccount,
+    readonly namespaces?: readonly string[],
   ) {
+    checkArgument('SecretStore', 'login', instanceOf(Workload, 'a Workload'), login);
+    checkArgument(login, 'namespaces', list(namespace, 1).optional(), namespaces);
     // A delivery to the same workload can have the same name.
     const stores = login.node.tryFindChild('Stores') ?? new Construct(login, 'Stores');
     super(stores, newId(stores, name, kubernetesName, 'name'));

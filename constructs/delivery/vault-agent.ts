@@ -40,7 +40,8 @@ export function agentContainer(deliveries: readonly Delivery[], image: string | 
         failureThreshold: 600,
       },
       resources: { requests: { cpu: '10m', memory: '96Mi' }, limits: { memory: '192Mi' } },
-      securityContext,
+      // The image names its user, and the kubelet can tell only by a number that it is not root.
+      securityContext: { ...securityContext, runAsUser: 100 },
       volumeMounts: [
         { name: NAME, mountPath: '/run/vault', readOnly: true },
         jsonMount,

@@ -22,7 +22,10 @@ export class WorkloadRole extends WorkloadIdentity {
   /** `<cluster>-<workload>`. CI can create only roles with this prefix. */
   readonly name: string;
 
-  constructor(workload: Workload, props: WorkloadRoleProps) {
+  constructor(
+    readonly workload: Workload,
+    props: WorkloadRoleProps,
+  ) {
     checkArgument('WorkloadRole', 'workload', instanceOf(Workload, 'a Workload'), workload);
     checkProps(workload, schema, props);
     const { cluster: clusterName, ...permissions } = props;

@@ -4,6 +4,7 @@ import { copiesOf } from '../../access/copies';
 import { addResources } from '../../constructs/delivery/delivery';
 import { Deployment } from '../../constructs/delivery/deployment';
 import { SecretStore } from '../../constructs/delivery/external-secrets';
+import { WorkloadRole } from '../../constructs/delivery/workload-role';
 import { defineKind, ResourceSet } from '../../constructs/platform/custom-resources';
 import { KvEngine } from '../../constructs/vault/engines/kv-engine';
 import { asked } from '../../constructs/vault/engines/kv-field';
@@ -41,6 +42,34 @@ test('an environment has only the operators that its deliveries use', () => {
     ['secrets-store-csi-driver'],
     ['external-secrets'],
   ]);
+});
+
+test('the operator of a former way stays', () => {
+  const { operators, environment } = shop().needs({ formerWays: ['operator', 'csi', 'store'] });
+  expect(operators).toEqual(['vault-secrets-operator', 'external-secrets', 'secrets-store-csi-driver']);
+  expect(environment.cluster.nodeAgentNamespaces).toContain('secrets-store-csi-driver');
+});
+
+test('the pods of a workload with an IAM role can connect to the agent that has its credentials', () => {
+  const { app, needs } = shop();
+  expect(needs().environment.namespaces['shop']!.connects).toEqual({});
+  new WorkloadRole(app, { cluster: 'strongroom-local' });
+  expect(needs().environment.namespaces['shop']!.connects).toEqual({ 80: ['169.254.170.23/32'] });
+});
+
+test('a store needs a workload, and is open only to namespaces of the environment', () => {
+  const { stack, app, needs } = shop();
+  expect(() => new SecretStore(stack as never, 'store')).toThrow('SecretStore: login: Give a Workload');
+  new SecretStore(app, 'shared', ['shop', 'kube-system']);
+  expect(misplacedObjects(needs().environment, stack.node.findAll())).toEqual([
+    expect.stringContaining("'kube-system' is not a namespace of this environment."),
+  ]);
+});
+
+test('a secret cannot be a plain variable of a Deployment', () => {
+  expect(() => new Deployment(shop().app, { ...program, env: { DB_PASSWORD: 'x' } })).toThrow(
+    'env.DB_PASSWORD: would be visible in code, plans and state.',
+  );
 });
 
 test('a namespace can connect to Vault only if its pods do that themselves', () => {

@@ -61,7 +61,8 @@ exec "$@"
 `,
     },
     folders: ['/vault', '/vault/config', '/vault/file', '/vault/logs'],
-    config: { Entrypoint: ['docker-entrypoint.sh'], Cmd: ['server', '-dev'], User: '100:1000' },
+    // Like the official image, it has no numeric user: each pod must name one.
+    config: { Entrypoint: ['docker-entrypoint.sh'], Cmd: ['server', '-dev'] },
   },
   awsCli: {
     name: imageName(deployed.awsCli),

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { z } from 'zod';
 import { Delivery, type DeliveryProps, type Source } from '../../delivery/delivery';
 import type { SecretStore } from '../../delivery/external-secrets';
-import { text } from '../../formats';
+import { secretSuffix, text } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
 import type { Capability } from '../acl/policy-document';
 import { newName } from '../arguments';
@@ -70,8 +70,7 @@ const fields = z
   })
   .superRefine((given, context) => {
     for (const [name, from] of Object.entries(given)) {
-      if (!from.startsWith('text:') || !/(password|passphrase|secret|token|api_?key|private_?key)$/i.test(name))
-        continue;
+      if (!from.startsWith('text:') || !secretSuffix.test(name)) continue;
       const message = 'would be visible in code, plans and state. Use asked or random(64).';
       context.addIssue({ code: 'custom', path: [name], message });
     }

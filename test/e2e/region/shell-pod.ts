@@ -11,6 +11,7 @@ function shellPod(script: string, image = `${images.vault.repository}:${images.v
     terminationGracePeriodSeconds: 0,
     securityContext: {
       runAsNonRoot: true,
+      runAsUser: 100,
       seccompProfile: { type: 'RuntimeDefault' },
       // Any user can listen on port 53.
       sysctls: [{ name: 'net.ipv4.ip_unprivileged_port_start', value: '0' }],
