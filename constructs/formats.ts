@@ -23,7 +23,7 @@ export const notEmpty = text(/\S/, 'a text. Write at least one character.');
 export const variableName = text(/^[A-Za-z_]\w*$/, 'the name of an environment variable. Write it as API_KEY.');
 
 /** Names of fields and variables that suggest a secret. */
-export const secretSuffix = /(password|passphrase|secret|token|api_?key|private_?key)$/i;
+export const secretSuffix = /(password|passphrase|secret|token|(api|private|secret|access)_?key)$/i;
 
 export const accountId = text(/^\d{12}$/, 'an AWS account ID. Write its 12 digits.');
 

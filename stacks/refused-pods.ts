@@ -1,4 +1,5 @@
 import type { Deployment } from '../constructs/delivery/deployment';
+import { podsPerCore } from '../constructs/platform/restricted-namespace';
 import { refuse } from '../constructs/props';
 import type { Environment } from '../environments/environment';
 import { allowedImages } from './admission-stack';
@@ -37,10 +38,12 @@ function exceededQuotas(
   neighbours: readonly Deployment[],
 ): readonly string[] {
   const { namespace } = updated.workload;
+  const pods = neighbours.reduce((sum, { replicas }) => sum + replicas, 1);
   return (['cpu', 'memoryGiB'] as const).flatMap((quota) => {
     const ofPod = ({ containers }: Deployment) =>
       containers.reduce((sum, { resources }) => sum + usage[quota](resources), 0);
-    const needed = Number(neighbours.reduce((sum, one) => sum + one.replicas * ofPod(one), ofPod(updated)).toFixed(3));
+    const used = Number(neighbours.reduce((sum, one) => sum + one.replicas * ofPod(one), ofPod(updated)).toFixed(3));
+    const needed = quota === 'cpu' ? Math.max(used, pods / podsPerCore) : used;
     if (needed <= namespaces[namespace]![quota]) return [];
     return `During an update, its pods do not fit into their namespace. Set namespaces.${namespace}.${quota} to at least ${Math.ceil(needed)} in environments/${name}.ts.`;
   });

@@ -25,7 +25,7 @@ export interface DeploymentProps {
   readonly port: number;
   /** @default - that of the image */
   readonly command?: readonly [string, ...string[]];
-  /** Environment variables. They cannot contain secrets. @default - none */
+  /** Environment variables. They cannot contain secrets: one with a name such as `DB_PASSWORD` can only be a switch or a path. @default - none */
   readonly env?: Readonly<Record<string, string>>;
   /** Image of Vault. Deliveries by its agent need it. @default - no such deliveries */
   readonly agentImage?: string;
@@ -49,13 +49,14 @@ const schema = z.strictObject({
   port: whole(1024, 65_535),
   command: z.tuple([z.string()], z.string()).exactOptional(),
   env: z
-    .record(
-      variableName.refine(
-        (name) => !secretSuffix.test(name),
-        'would be visible in code, plans and state. Deliver the secret with env.',
-      ),
-      z.string(),
-    )
+    .record(variableName, z.string())
+    .superRefine((env, { addIssue }) => {
+      const message = 'would be visible in code, plans and state. Deliver the secret with env.';
+      for (const [name, value] of Object.entries(env)) {
+        if (secretSuffix.test(name) && !/^(true|false|[01]|\/.*)$/.test(value))
+          addIssue({ code: 'custom', path: [name], message });
+      }
+    })
     .exactOptional(),
   agentImage: image.exactOptional(),
   callsVault: z.boolean().exactOptional(),

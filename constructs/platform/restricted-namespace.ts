@@ -75,7 +75,9 @@ const schema = z.strictObject({
   quota: z.strictObject({ cpu: whole(1, 10_000), memoryGiB: whole(1, 100_000) }).exactOptional(),
 } satisfies PropSchemas<RestrictedNamespaceProps>);
 
-const withMetrics = ['pods', 'cronjobs.batch', 'poddisruptionbudgets.policy'];
+export const podsPerCore = 25;
+/** `count/pods` would include pods that have ended. */
+const withMetrics = ['pods', 'count/cronjobs.batch', 'count/poddisruptionbudgets.policy'];
 
 const dns = {
   to: [
@@ -126,7 +128,7 @@ export class RestrictedNamespace extends Construct {
           'requests.memory': memory,
           'limits.memory': memory,
           // Each has metrics, and Prometheus ignores kube-state-metrics if it has too many.
-          ...Object.fromEntries(withMetrics.map((kind) => [`count/${kind}`, `${25 * quota.cpu}`])),
+          ...Object.fromEntries(withMetrics.map((kind) => [kind, `${podsPerCore * quota.cpu}`])),
           // They would publish a pod without the TLS of an Ingress.
           'services.loadbalancers': '0',
           'services.nodeports': '0',

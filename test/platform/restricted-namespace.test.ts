@@ -66,7 +66,7 @@ test('a quota limits what all pods request together', () => {
       'requests.cpu': '4',
       'requests.memory': '8Gi',
       'limits.memory': '8Gi',
-      'count/pods': '100',
+      pods: '100',
       'count/cronjobs.batch': '100',
       'count/poddisruptionbudgets.policy': '100',
       'services.loadbalancers': '0',

@@ -66,7 +66,16 @@ test('a store needs a workload, and is open only to namespaces of the environmen
   ]);
 });
 
+test('small pods count against the number of pods in their namespace', () => {
+  const { app, needs } = shop();
+  new Deployment(app, { ...program, replicas: 100, cpuMillis: 10, memoryMiB: 32 });
+  expect(needs).toThrow('Set namespaces.shop.cpu to at least 5');
+});
+
 test('a secret cannot be a plain variable of a Deployment', () => {
+  expect(
+    () => new Deployment(shop().app, { ...program, env: { USE_TOKEN: 'true', PRIVATE_KEY: '/run/key' } }),
+  ).not.toThrow();
   expect(() => new Deployment(shop().app, { ...program, env: { DB_PASSWORD: 'x' } })).toThrow(
     'env.DB_PASSWORD: would be visible in code, plans and state.',
   );
