@@ -1,9 +1,9 @@
 // Preloaded by every program here: runs TypeScript without checking its types, and without source maps.
-// It keeps compiled code in node_modules/.cache/strongroom, by the digest of its source. Node 20 has no such cache.
+// It keeps compiled code in node_modules/.cache/strongroom, one entry for each file. Node 20 has no such cache.
 const { hash } = require('node:crypto');
 const { mkdirSync, readFileSync, statSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
-const { dirname, join, relative } = require('node:path');
+const { join, relative } = require('node:path');
 const { deserialize, serialize, setFlagsFromString } = require('node:v8');
 const { Script } = require('node:vm');
 
@@ -22,25 +22,50 @@ const uncached = [];
 /** @param version Changes with the file. */
 function load(module, file, version, toJavaScript) {
   const filename = relative(__dirname, file);
-  const entry = `${cache}/${hash('sha1', `${compilers} ${filename} ${version}`)}`;
+  const entry = { path: `${cache}/${hash('sha1', filename)}`, version: `${compilers} ${version}` };
   const { code = Module.wrap(toJavaScript().replace(/^#!.*/, '')), cachedData } = read(entry);
   const script = new Script(code, { filename, cachedData });
   if (!cachedData) uncached.push({ entry, code, script });
-  // CDKTF loads the hundred files of archiver, which only an asset in a ZIP file needs.
-  const required = (id) => (id === 'archiver' ? (...args) => module.require(id)(...args) : module.require(id));
-  const inner = Object.assign(required, Module.createRequire(file));
-  script.runInThisContext().call(module.exports, module.exports, inner, module, file, dirname(file));
+  script.runInThisContext().call(module.exports, module.exports, requireFor(module), module, file, module.path);
 }
+
+/** V8 crashes on damaged code. */
+const digestOf = ({ version }, data) => hash('sha1', `${hash('sha1', data)} ${version}`);
 
 function read(entry) {
   try {
-    const content = readFileSync(entry);
-    // V8 crashes on damaged code.
+    const content = readFileSync(entry.path);
     const [digest, data] = [content.subarray(0, 40), content.subarray(40)];
-    return String(digest) === hash('sha1', data) ? deserialize(data) : {};
+    return String(digest) === digestOf(entry, data) ? deserialize(data) : {};
   } catch {
     return {};
   }
+}
+
+/** CDKTF and zod load these 200 files, which a synthesis does not use. */
+const rarelyUsed = new Set(['archiver', 'json-stable-stringify', 'semver', '../locales/index.cjs']);
+/** Exports by what was imported. Node would look for the file again in each folder that imports it. */
+const imported = new Map();
+
+function requireFor(module) {
+  const owner = /.*node_modules.(@[^/]+.)?[^/]+/.exec(module.path)?.[0];
+  const required = (id) => {
+    if (owner && rarelyUsed.has(id)) return lazily(() => module.require(id));
+    const key = id[0] === '.' ? join(module.path, id.replace(/\.$/, './')) : `${owner} ${id}`;
+    if (!imported.has(key)) imported.set(key, module.require(id));
+    return imported.get(key);
+  };
+  return Object.assign(required, {
+    main: process.mainModule,
+    resolve: (id) => Module.createRequire(module.filename).resolve(id),
+  });
+}
+
+function lazily(exported) {
+  return new Proxy(() => {}, {
+    get: (_, name) => name === '__esModule' || exported()[name],
+    apply: (_, __, args) => exported()(...args),
+  });
 }
 
 const loadJavaScript = require.extensions['.js'];
@@ -65,7 +90,7 @@ process.on('exit', () => {
     for (const { entry, code, script } of uncached) {
       mkdirSync(cache, { recursive: true });
       const data = serialize({ code, cachedData: script.createCachedData() });
-      writeFileSync(entry, Buffer.concat([Buffer.from(hash('sha1', data)), data]));
+      writeFileSync(entry.path, Buffer.concat([Buffer.from(digestOf(entry, data)), data]));
     }
   } catch {
     // The program also works without a cache.

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { Release } from '@cdktf/provider-helm/lib/release';
 import { Lazy } from 'cdktf';
 import { Construct } from 'constructs';
@@ -28,7 +27,7 @@ const schema = z.strictObject({
   chart: locatedChart,
   name: helmReleaseName,
   namespace,
-  values: z.custom<object>(isPlainObject, {
+  values: z.custom<object>((value) => isPlainObject(value), {
     error: ({ input }) =>
       `${shown(input)} is not an object of plain data. Use only strings, numbers, booleans, lists and objects in it.`,
   }),
@@ -67,11 +66,14 @@ export class ChartRelease extends Construct {
   }
 }
 
-function isPlainObject(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
-  try {
-    return isDeepStrictEqual(JSON.parse(JSON.stringify(value)), value);
-  } catch {
-    return false;
-  }
+/** @param depth Limited, because a value may contain itself. */
+function isPlainObject(value: unknown, depth = 100): boolean {
+  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return false;
+  return Object.values(value).every((item) => isPlainData(item, depth - 1));
+}
+
+function isPlainData(value: unknown, depth: number): boolean {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return true;
+  if (depth === 0) return false;
+  return Array.isArray(value) ? [...value].every((item) => isPlainData(item, depth - 1)) : isPlainObject(value, depth);
 }
