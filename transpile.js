@@ -42,7 +42,7 @@ function read(entry) {
   }
 }
 
-/** CDKTF and zod load these 200 files, which a synthesis does not use. */
+/** CDKTF and zod import these, but rarely use them. They are loaded at their first use. */
 const rarelyUsed = new Set(['archiver', 'json-stable-stringify', 'semver', '../locales/index.cjs']);
 /** Exports by what was imported. Node would look for the file again in each folder that imports it. */
 const imported = new Map();

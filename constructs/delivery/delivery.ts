@@ -185,7 +185,7 @@ function schemaFor({ fields, kind, certificate }: Source, { argoApplication }: W
     })
     .refine(({ by }) => by !== 'cert-manager' || certificate!.ttl.toSeconds() >= 3600, {
       path: ['by'],
-      error: "cert-manager needs a ttl of at least an hour. Raise that of the role, or use 'operator'.",
+      error: "cert-manager needs a ttl of at least an hour. Raise the ttl of the PKI role, or use 'operator'.",
     })
     .refine(({ by }) => !argoApplication || by === 'agent' || by instanceof SecretStore, {
       path: ['by'],

@@ -49,7 +49,7 @@ export class ExternalSecretsOperator extends Construct {
         processClusterExternalSecret: false,
         processClusterPushSecret: false,
         processPushSecret: false,
-        // Otherwise, whoever may edit a namespace could ask for everything that its store can read.
+        // The roles edit and admin must not create ExternalSecrets, which can copy all that a store reads.
         rbac: { serviceAccountTokenCreate: false, aggregateToEdit: false, aggregateToAdmin: false },
         // Otherwise, it logs in for each secret, every minute.
         vault: { enableTokenCache: true },
