@@ -53,7 +53,7 @@ async function observe(world: World, servers: MonitoringServers, say: Say): Prom
   await until(async () => ((await servers.firing()).includes('Watchdog') ? {} : 'Prometheus evaluates no rules'));
   // Longer than every `for:`, with several evaluations.
   await sleep(15_000);
-  const early = (await servers.firing()).filter((name) => name !== 'Watchdog');
+  const early = await firingProblems(servers);
   if (early.length > 0) throw new Error(`On a healthy Vault, ${early.join(', ')} fired`);
 
   say('four problems');
@@ -71,7 +71,7 @@ async function observe(world: World, servers: MonitoringServers, say: Say): Prom
     await devices.fill('drill-1');
     await slowLogins(world, () =>
       until(async () => {
-        const firing = (await servers.firing()).filter((name) => name !== 'Watchdog');
+        const firing = await firingProblems(servers);
         const unexpected = firing.find((name) => !expected.includes(name));
         if (unexpected) throw new Error(`${unexpected} fired without its problem`);
         const missing = expected.find((name) => !servers.messages.some((message) => message.includes(` ${name} `)));
@@ -84,6 +84,11 @@ async function observe(world: World, servers: MonitoringServers, say: Say): Prom
   return {
     happened: `Silence on a healthy Vault. Then ${expected.join(', ')} fired, and reached their Slack channel.`,
   };
+}
+
+/** Leaves out the two alerts that must fire here: the heartbeat, and the one for kube-state-metrics, which does not run. */
+async function firingProblems(servers: MonitoringServers): Promise<readonly string[]> {
+  return (await servers.firing()).filter((name) => name !== 'Watchdog' && name !== 'ClusterMetricsMissing');
 }
 
 /** Lets all nodes serve a new certificate. */
