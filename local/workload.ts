@@ -1,5 +1,6 @@
 import { principalsOf } from '../access/principals';
 import { declaredSecrets } from '../cli/secrets';
+import { vaultUser } from '../constructs/vault-server/names';
 import { images } from '../environments/versions';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { texts } from '../synth/terraform-json';
@@ -93,7 +94,7 @@ ${commands}`;
             allowPrivilegeEscalation: false,
             readOnlyRootFilesystem: true,
             runAsNonRoot: true,
-            runAsUser: 100,
+            runAsUser: vaultUser,
             capabilities: { drop: ['ALL'] },
             seccompProfile: { type: 'RuntimeDefault' },
           },

@@ -44,6 +44,9 @@ export interface DeploymentProps {
   readonly memoryMiB?: number;
 }
 
+/** A switch, or the path of a file. A random value in Base64 can also begin with a slash, but has capitals. */
+const noSecret = /^(true|false|[01]|(\/[a-z\d._-]+){2,})$/;
+
 const schema = z.strictObject({
   image,
   port: whole(1024, 65_535),
@@ -53,8 +56,7 @@ const schema = z.strictObject({
     .superRefine((env, { addIssue }) => {
       const message = 'would be visible in code, plans and state. Deliver the secret with env.';
       for (const [name, value] of Object.entries(env)) {
-        if (secretSuffix.test(name) && !/^(true|false|[01]|\/.*)$/.test(value))
-          addIssue({ code: 'custom', path: [name], message });
+        if (secretSuffix.test(name) && !noSecret.test(value)) addIssue({ code: 'custom', path: [name], message });
       }
     })
     .exactOptional(),

@@ -1,4 +1,5 @@
 import type { Workload } from '../vault/workload';
+import { vaultUser } from '../vault-server/names';
 import { publishedCaName } from '../vault-server/published-ca';
 import type { Delivery, Source } from './delivery';
 
@@ -40,8 +41,7 @@ export function agentContainer(deliveries: readonly Delivery[], image: string | 
         failureThreshold: 600,
       },
       resources: { requests: { cpu: '10m', memory: '96Mi' }, limits: { memory: '192Mi' } },
-      // The image names its user, and the kubelet can tell only by a number that it is not root.
-      securityContext: { ...securityContext, runAsUser: 100 },
+      securityContext: { ...securityContext, runAsUser: vaultUser },
       volumeMounts: [
         { name: NAME, mountPath: '/run/vault', readOnly: true },
         jsonMount,

@@ -11,6 +11,9 @@ export const podLabels = {
   component: 'server',
 } as const;
 
+/** User ID of `vault` in the official image. Pods must name it, because Kubernetes cannot check a name for `runAsNonRoot`. */
+export const vaultUser = 100;
+
 /** Folders in the container of Vault. */
 export const folders = { data: '/vault/data', tls: '/vault/tls', restore: '/vault/restore' } as const;
 

@@ -1,5 +1,5 @@
 import { listenerSecretName } from './listener-certificate';
-import { folders, podHost, podLabels, releaseName } from './names';
+import { folders, podHost, podLabels, releaseName, vaultUser } from './names';
 import { serverConfig } from './server-config';
 import { auditRotation, auditUpload, certificateReloader, securityContext, serverCommand } from './sidecars';
 import type { VaultServerProps } from './vault-server';
@@ -33,7 +33,7 @@ function workload(props: VaultServerProps) {
       securityContext: {
         pod: {
           runAsNonRoot: true,
-          runAsUser: 100,
+          runAsUser: vaultUser,
           runAsGroup: 1000,
           fsGroup: 1000,
           fsGroupChangePolicy: 'OnRootMismatch',

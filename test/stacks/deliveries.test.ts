@@ -76,9 +76,11 @@ test('a secret cannot be a plain variable of a Deployment', () => {
   expect(
     () => new Deployment(shop().app, { ...program, env: { USE_TOKEN: 'true', PRIVATE_KEY: '/run/key' } }),
   ).not.toThrow();
-  expect(() => new Deployment(shop().app, { ...program, env: { DB_PASSWORD: 'x' } })).toThrow(
-    'env.DB_PASSWORD: would be visible in code, plans and state.',
-  );
+  for (const value of ['x', '/hunter2', '/Xq3/pT9a']) {
+    expect(() => new Deployment(shop().app, { ...program, env: { DB_PASSWORD: value } })).toThrow(
+      'env.DB_PASSWORD: would be visible in code, plans and state.',
+    );
+  }
 });
 
 test('a namespace can connect to Vault only if its pods do that themselves', () => {

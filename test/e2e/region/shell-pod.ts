@@ -1,3 +1,4 @@
+import { vaultUser } from '../../../constructs/vault-server/names';
 import { images } from '../../../environments/versions';
 import type { Region } from '../../../local/region/region';
 import type { Labels } from './allowed-connections';
@@ -11,7 +12,7 @@ function shellPod(script: string, image = `${images.vault.repository}:${images.v
     terminationGracePeriodSeconds: 0,
     securityContext: {
       runAsNonRoot: true,
-      runAsUser: 100,
+      runAsUser: vaultUser,
       seccompProfile: { type: 'RuntimeDefault' },
       // Any user can listen on port 53.
       sysctls: [{ name: 'net.ipv4.ip_unprivileged_port_start', value: '0' }],
