@@ -6,6 +6,7 @@ const Module = require('node:module');
 const { join, relative } = require('node:path');
 const { deserialize, serialize, setFlagsFromString } = require('node:v8');
 const { Script } = require('node:vm');
+const { crc32 } = require('node:zlib');
 
 const cache = join(__dirname, 'node_modules/.cache/strongroom');
 const compilers = hash(
@@ -22,15 +23,15 @@ const uncached = [];
 /** @param version Changes with the file. */
 function load(module, file, version, toJavaScript) {
   const filename = relative(__dirname, file);
-  const entry = { path: `${cache}/${hash('sha1', filename)}`, version: `${compilers} ${version}` };
+  const entry = { path: `${cache}/${filename.replace(/[\\/]/g, '+')}`, version: `${compilers} ${version}` };
   const { code = Module.wrap(toJavaScript().replace(/^#!.*/, '')), cachedData } = read(entry);
   const script = new Script(code, { filename, cachedData });
-  if (!cachedData) uncached.push({ entry, code, script });
+  if (!cachedData || script.cachedDataRejected) uncached.push({ entry, code, script });
   script.runInThisContext().call(module.exports, module.exports, requireFor(module), module, file, module.path);
 }
 
 /** V8 crashes on damaged code. */
-const digestOf = ({ version }, data) => hash('sha1', `${hash('sha1', data)} ${version}`);
+const digestOf = ({ version }, data) => hash('sha1', `${crc32(data)} ${version}`);
 
 function read(entry) {
   try {
@@ -43,7 +44,13 @@ function read(entry) {
 }
 
 /** CDKTF and zod import these, but rarely use them. They are loaded at their first use. */
-const rarelyUsed = new Set(['archiver', 'json-stable-stringify', 'semver', '../locales/index.cjs']);
+const rarelyUsed = new Set([
+  'archiver',
+  'json-stable-stringify',
+  'semver',
+  '../locales/index.cjs',
+  './from-json-schema.cjs',
+]);
 /** Exports by what was imported. Node would look for the file again in each folder that imports it. */
 const imported = new Map();
 
@@ -70,7 +77,8 @@ function lazily(exported) {
 
 const loadJavaScript = require.extensions['.js'];
 require.extensions['.js'] = (module, file) => {
-  if (!/node_modules.(@cdktf.provider-|cdktf\b|zod\b.*cjs$|js-yaml)/.test(file)) return loadJavaScript(module, file);
+  if (!/node_modules.(@cdktf.provider-|cdktf\b|constructs\b|zod\b.*cjs$|js-yaml)/.test(file))
+    return loadJavaScript(module, file);
   // These files have 25 MB, of which two thirds are source maps.
   const { size, ctimeMs } = statSync(file);
   load(module, file, `${size} ${ctimeMs}`, () =>

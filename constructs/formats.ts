@@ -12,7 +12,7 @@ import { isCidr, isPrivate, prefixOf } from './network/cidr';
  */
 export function text(form: RegExp | ((value: string) => boolean), rule: string) {
   const fits = form instanceof RegExp ? (value: string) => form.test(value) : form;
-  return z.string().refine((value) => Token.isUnresolved(value) || fits(value), {
+  return z.string().refine((value) => fits(value) || Token.isUnresolved(value), {
     abort: true,
     error: ({ input }) => `${shown(input)} is not ${rule}`,
   });

@@ -179,7 +179,7 @@ const schema = completed.superRefine((environment, { addIssue }) => {
 
 /** Validates and completes what an environment file writes. Each mistake is a sentence with environment, field and value. */
 export function readEnvironment(input: unknown): { readonly data?: Environment; readonly mistakes: readonly string[] } {
-  const { data } = schema.safeParse(input);
+  const { data } = schema.safeParse(input, { jitless: true });
   if (data) return { data, mistakes: [] };
   const named = z.looseObject({ name: z.string().regex(/^[\w-]{1,40}$/) }).safeParse(input);
   const name = named.data?.name ?? 'an environment';

@@ -3,9 +3,11 @@ import {
   StringConcat,
   TerraformElement,
   TerraformOutput,
+  TerraformResource,
   type TerraformStack,
   Tokenization,
 } from 'cdktf';
+import type { IConstruct } from 'constructs';
 import { type Block, isBlock } from './terraform-json';
 
 type Json = Record<string, unknown>;
@@ -17,29 +19,67 @@ type Json = Record<string, unknown>;
  * @param stacks All stacks of an app, after their aspects ran. All are needed, because a reference to another stack adds an output there.
  */
 export function resolveStacks(stacks: readonly TerraformStack[]): readonly Block[] {
-  const resolved = new Map<TerraformElement, Json>();
-  for (let before = -1; before < resolved.size; ) {
-    before = resolved.size;
-    for (const stack of stacks) {
-      // With `preparing`, CDKTF adds an output to the other stack for each reference, and a remote state to this stack.
-      const resolve = resolverOf(stack, true);
-      for (const element of elementsOf(stack)) {
-        if (!resolved.has(element)) resolved.set(element, resolve(element.toTerraform()) as Json);
-      }
+  const files = stacks.map((stack) => new TerraformFile(stack));
+  for (const file of files) file.add(file.stack.node.findAll());
+  // For each reference, CDKTF has now added an output to the other stack, and a remote state to this stack.
+  for (const file of files) file.add(file.stack.node.children);
+  return files.map(({ json }) => json);
+}
+
+/** Content of one `cdk.tf.json`. */
+class TerraformFile {
+  readonly json: Json;
+  private readonly metadata: Json;
+  private readonly outputs: Json = {};
+  private readonly added = new Set<IConstruct>();
+  private readonly resolve: (value: unknown) => unknown;
+
+  constructor(readonly stack: TerraformStack) {
+    this.metadata = { version: stack.node.tryGetContext('cdktfVersion'), stackName: stack.node.id, backend: 'local' };
+    this.json = { '//': { metadata: this.metadata, outputs: this.outputs } };
+    this.resolve = resolverOf(stack);
+  }
+
+  /** Adds the elements among `constructs` that it does not have yet. */
+  add(constructs: readonly IConstruct[]): void {
+    for (const element of constructs) {
+      if (!TerraformElement.isTerraformElement(element) || this.added.has(element)) continue;
+      this.added.add(element);
+      const metadata = this.resolve(element.toMetadata()) as Json;
+      // Overrides, imports and moves are in the metadata.
+      if (Object.keys(metadata).length === 0 && isPlainResource(element) && this.addPlainResource(element)) continue;
+      merge(this.metadata, metadata);
+      merge(this.json, this.resolve(element.toTerraform()) as Json);
+      if (TerraformOutput.isTerraformOutput(element)) merge(this.outputs, nested(element));
     }
   }
-  return stacks.map((stack) => {
-    const metadata = { version: stack.node.tryGetContext('cdktfVersion'), stackName: stack.node.id, backend: 'local' };
-    const outputs = {};
-    const json: Json = { '//': { metadata, outputs } };
-    const resolve = resolverOf(stack, false);
-    for (const element of elementsOf(stack)) {
-      merge(metadata, resolve(element.toMetadata()) as Json);
-      merge(json, resolved.get(element)!);
-      if (TerraformOutput.isTerraformOutput(element)) merge(outputs, nested(element));
+
+  /** Adds what `toTerraform` would return, but faster. @returns false if only `toTerraform` can write the resource. */
+  private addPlainResource(resource: TerraformResource): boolean {
+    const { dependsOn, provider, node, terraformResourceType: type, friendlyUniqueId: uniqueId } = resource;
+    let config: Json;
+    try {
+      config = this.resolve(resource['synthesizeAttributes']()) as Json;
+    } catch {
+      // A dynamic block, or a mistake that `toTerraform` will report again.
+      return false;
     }
-    return json;
-  });
+    if (dependsOn) config['depends_on'] = this.resolve(dependsOn);
+    if (provider) config['provider'] = this.resolve(provider.fqn);
+    config['//'] = { metadata: { path: node.path, uniqueId } };
+    this.json['resource'] ??= {};
+    const byType = this.json['resource'] as Record<string, Json>;
+    byType[type] ??= Object.create(null);
+    byType[type]![uniqueId] = config;
+    return true;
+  }
+}
+
+/** Whether it is a resource with no other meta-arguments than `depends_on` and `provider`. Most are. */
+function isPlainResource(element: TerraformElement): element is TerraformResource {
+  if (element.toTerraform !== TerraformResource.prototype.toTerraform) return false;
+  const { count, forEach, lifecycle, provisioners, connection } = element as TerraformResource;
+  return (count ?? forEach ?? lifecycle ?? provisioners ?? connection) === undefined;
 }
 
 /** Merges objects and joins lists. Unlike CDKTF's `deepMerge`, it does not copy what only `source` has. */
@@ -51,15 +91,12 @@ function merge(target: Json, source: Json): void {
   }
 }
 
-function elementsOf(stack: TerraformStack): readonly TerraformElement[] {
-  return stack.node.findAll().filter((node): node is TerraformElement => TerraformElement.isTerraformElement(node));
-}
-
 const resolver = new DefaultTokenResolver(new StringConcat());
 
 /** CDKTF searches every text and every key for tokens, several times. So it only gets the values that can have one, and each text once. */
-function resolverOf(scope: TerraformStack, preparing: boolean): (value: unknown) => unknown {
-  const options = { scope, preparing, resolver };
+function resolverOf(scope: TerraformStack): (value: unknown) => unknown {
+  // With `preparing`, CDKTF connects the stacks that refer to each other.
+  const options = { scope, preparing: true, resolver };
   const texts = new Map<string, unknown>();
   return function resolve(value): unknown {
     if (typeof value === 'string') {

@@ -141,7 +141,8 @@ function writeStack(stack: TerraformStack, file: Block, manifest: Manifest): voi
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (!isBlock(value)) return value;
-  const result: Record<string, unknown> = {};
+  // Without a prototype, V8 does not create a class for each order of keys.
+  const result: Record<string, unknown> = Object.create(null);
   for (const key of Object.keys(value).sort()) result[key] = sorted(value[key]);
   return result;
 }

@@ -5,14 +5,18 @@ export function isBlock(value: unknown): value is Block {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+function listOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [value];
+}
+
 /** Returns nested blocks as a list. CDKTF writes a single block as an object or as a list. */
 export function blocks(value: unknown): readonly Block[] {
-  return [value].flat().filter(isBlock);
+  return listOf(value).filter(isBlock);
 }
 
 /** Returns the strings in a list. A single string counts as a list, as in IAM policies. */
 export function texts(value: unknown): readonly string[] {
-  return [value].flat().filter((item) => typeof item === 'string');
+  return listOf(value).filter((item) => typeof item === 'string');
 }
 
 /** Whether `value` is a string that is not empty and has no `${…}`, which only Terraform can resolve. */

@@ -1,20 +1,7 @@
-import { DEFAULT_SCALAR_STYLE_RULES, type DumpOptions, dump, loadAll } from 'js-yaml';
+import { loadAll } from 'js-yaml';
+import { shown } from '../explain';
 
-const style: DumpOptions = {
-  noRefs: true,
-  lineWidth: -1,
-  // Terraform may replace a token with any text.
-  forceQuotes: true,
-  quoteStyle: 'double',
-  scalarStyleRules: [
-    DEFAULT_SCALAR_STYLE_RULES.tryLongOrMultilineAsBlock,
-    ...Object.values(DEFAULT_SCALAR_STYLE_RULES),
-  ],
-};
-
-/** YAML by JSON. Writing YAML is slow, and environments share half of their values. */
-const written = new Map<string, string>();
-/** JSON by YAML. Reading YAML is slow too. */
+/** JSON by YAML. Guardrails read all values again, and reading YAML is slow. */
 const sources = new Map<string, string>();
 
 /**
@@ -24,17 +11,52 @@ const sources = new Map<string, string>();
  * `$${` with `${` and `%%{` with `%{`.
  */
 export function valuesText(values: object): string {
-  const json = JSON.stringify(values);
-  if (!written.has(json)) {
-    const yaml = dump(values, style);
-    written.set(json, yaml);
-    sources.set(yaml, json);
-  }
-  return written.get(json)!.replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
+  const yaml = `${yamlOf(values, '').trimStart()}\n`;
+  sources.set(yaml, JSON.stringify(values));
+  return yaml.replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
 }
 
 /** Parses Helm values. @returns each document of the text. @throws Error if it is not YAML. */
 export function readValues(text: string): readonly unknown[] {
   const json = sources.get(text);
   return json === undefined ? loadAll(text) : [JSON.parse(json)];
+}
+
+/** Helm reads YAML 1.1, in which the listed words are no strings. */
+const plainKey = /^(?!(y|n|yes|no|on|off|true|false|null)$)[a-z][\w./-]*$/i;
+/** Characters that JSON writes as they are, and that YAML refuses or takes for the end of a line. */
+const special = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
+
+/**
+ * Writes plain data as it follows `key:`. js-yaml would take a twentieth of a synthesis for it.
+ *
+ * Every string is in quotes or in a block, because Terraform may replace a token with any text.
+ */
+function yamlOf(value: unknown, indent: string): string {
+  if (typeof value === 'string') return ` ${blockOf(value, indent) ?? quoted(value)}`;
+  if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return ` ${value}`;
+  const inner = `${indent}  `;
+  let text = '';
+  if (Array.isArray(value)) {
+    for (const item of value) text += `\n${indent}- ${yamlOf(item, inner).trimStart()}`;
+    return text || ' []';
+  }
+  if (value === undefined || Object.getPrototypeOf(value) !== Object.prototype) {
+    throw new Error(`${shown(value)} cannot be a value of Helm. Use strings, numbers, booleans, lists and objects.`);
+  }
+  for (const [key, item] of Object.entries(value)) {
+    if (item !== undefined) text += `\n${indent}${plainKey.test(key) ? key : quoted(key)}:${yamlOf(item, inner)}`;
+  }
+  return text || ' {}';
+}
+
+/** Returns the lines of a text, unless a block would lose or refuse some of its characters. */
+function blockOf(text: string, indent: string): string | undefined {
+  if (!text.includes('\n') || /^\s|\n\s*\n$|\n\s+$|[^\P{C}\n\t]|[\u2028\u2029]/u.test(text)) return undefined;
+  const [header, lines] = text.endsWith('\n') ? ['|', text.slice(0, -1)] : ['|-', text];
+  return `${header}\n${lines}`.replace(/\n(?=.)/g, `\n${indent}`);
+}
+
+function quoted(text: string): string {
+  return JSON.stringify(text).replace(special, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

@@ -7,12 +7,13 @@ import type { IConstruct } from 'constructs';
  */
 export function applyConstructDependencies(node: IConstruct): void {
   if (!(node instanceof TerraformResource)) return;
-  const awaited = node.node.scopes
-    .flatMap((scope) => scope.node.dependencies)
-    .flatMap((dependency) => dependency.node.findAll())
-    .filter(
-      (dependency): dependency is TerraformResource => dependency instanceof TerraformResource && dependency !== node,
-    )
-    .map(dependable);
+  const awaited: string[] = [];
+  for (const scope of node.node.scopes) {
+    for (const dependency of scope.node.dependencies) {
+      for (const one of dependency.node.findAll()) {
+        if (one instanceof TerraformResource && one !== node) awaited.push(dependable(one));
+      }
+    }
+  }
   if (awaited.length > 0) node.dependsOn = [...new Set([...(node.dependsOn ?? []), ...awaited])];
 }

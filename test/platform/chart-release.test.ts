@@ -1,5 +1,7 @@
 import { KmsKey } from '@cdktf/provider-aws/lib/kms-key';
+import fc from 'fast-check';
 import { load } from 'js-yaml';
+import { parse } from 'yaml';
 import { ChartRelease } from '../../constructs/platform/chart-release';
 import { readValues, valuesText } from '../../constructs/platform/values-text';
 import { Template } from '../template';
@@ -38,6 +40,32 @@ test.each(['true', '0123', '2.0', 'no: yes', '- a', '"quoted" \\ back', ' spaced
     expect(load(valuesText({ text }))).toEqual({ text });
   },
 );
+
+test('two parsers read any values as they were given', () => {
+  const pieces = [...' \t\n\n\n\r#:-|"\'\\a1é😀\x00\x7f\x85\xa0\u2028\ufeff', '---', 'on', 'No', 'null', '<<', '1e3'];
+  const text = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 6 });
+  const { object } = fc.letrec((tie) => ({
+    object: fc.dictionary(text, tie('value'), { maxKeys: 3, noNullPrototype: true }),
+    value: fc.oneof(
+      { maxDepth: 4 },
+      text,
+      fc.constantFrom(null, true, 0, -2, 0.5, 1e21, 1e-7),
+      fc.array(tie('value'), { maxLength: 3 }),
+      tie('object'),
+    ),
+  }));
+  fc.assert(
+    fc.property(object, (values) => {
+      const yaml = valuesText(values);
+      expect([load(yaml), parse(yaml, { version: '1.1', merge: false })]).toEqual([values, values]);
+    }),
+    { seed: 20261226, numRuns: 1500 },
+  );
+});
+
+test.each([[new Date(0)], [Number.NaN], [undefined], [() => 1]])('%o in a list is refused', (value) => {
+  expect(() => valuesText({ list: [value] })).toThrow('cannot be a value of Helm');
+});
 
 test('values are read as Helm reads their text, also if an override has changed it', () => {
   const text = valuesText({ tag: '1.0', replicas: 3, lines: 'a\nb\n', unset: undefined, list: [{ on: true }, null] });

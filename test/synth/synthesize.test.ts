@@ -1,7 +1,9 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { App, TerraformStack } from 'cdktf';
+import { AwsProvider } from '@cdktf/provider-aws/lib/provider';
+import { SecurityGroup, type SecurityGroupConfig } from '@cdktf/provider-aws/lib/security-group';
+import { App, LocalBackend, TerraformIterator, TerraformStack, TerraformVariable } from 'cdktf';
 import { loadEnvironments } from '../../environments';
 import { prod } from '../../environments/prod';
 import { addStacks } from '../../stacks/environment-stacks';
@@ -15,8 +17,28 @@ const read = (folder: string, file: string) => readFileSync(join(folder, file), 
 const contentOf = (folder: string, file: string) =>
   file.endsWith('.json') ? JSON.parse(read(folder, file)) : read(folder, file);
 
-test('the written files are the same as those of CDKTF', () => {
-  const [ours, theirs] = [join(outdir, 'ours'), join(outdir, 'theirs')];
+/** Resources with each feature that environments do not use. */
+function addRareFeatures(app: App): void {
+  const stack = new TerraformStack(app, 'prod-rare');
+  new LocalBackend(stack, { path: 'state' });
+  new AwsProvider(stack, 'aws');
+  const ports = TerraformIterator.fromList(new TerraformVariable(stack, 'ports', {}).listValue);
+  const group = (id: string, config: SecurityGroupConfig = {}) => new SecurityGroup(stack, id, config);
+  group('none', { count: 0 });
+  group('each', { forEach: ports });
+  group('dynamic', { ingress: ports.dynamic({ protocol: ports.value }) });
+  group('provisioned', { provisioners: [{ type: 'local-exec', command: 'true' }] });
+  group('connected', { connection: { type: 'ssh', host: 'example.org' } });
+  group('imported').importFrom('sg-1');
+  group('moved').moveFromId('aws_security_group.old');
+  group('overridden').addOverride('name', 'other');
+}
+
+test.each([
+  ['an environment', add],
+  ['rare features', addRareFeatures],
+])('the written files are the same as those of CDKTF: %s', (name, add) => {
+  const [ours, theirs] = [join(outdir, `${name} ours`), join(outdir, `${name} theirs`)];
   synthesizeApp(environments, add, ours).write();
   const app = new App({ outdir: theirs });
   add(app);
@@ -24,7 +46,7 @@ test('the written files are the same as those of CDKTF', () => {
   const files = readdirSync(theirs, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => join(parentPath, name).slice(theirs.length + 1));
-  expect(files.length).toBeGreaterThan(12);
+  expect(files.length).toBeGreaterThan(1);
   for (const file of files) expect(contentOf(ours, file)).toEqual(contentOf(theirs, file));
 });
 

@@ -11,7 +11,7 @@ export function lintShadows(acl: Acl, policies: readonly Policy[]): readonly Fin
     ...acl.rules.filter(({ rule }) => denies(rule)).flatMap((deny) => shadowedDenies(acl, deny)),
     ...acl.rules.flatMap((rule) => shadowingExact(acl, rule, policies)),
     ...acl.rules.flatMap((rule) => deadRule(acl, rule)),
-    ...listOrder(acl, new Acl(policies, { listOrder: 'openbao' })),
+    ...listOrder(acl, policies),
   ];
 }
 
@@ -82,13 +82,17 @@ function deadRule(acl: Acl, dead: MergedRule): readonly Finding[] {
 }
 
 /** Finds lists that Vault and OpenBao decide differently, because one prefers the rule for `a/b`, and the other the rule for `a/b/`. */
-function listOrder(vault: Acl, openbao: Acl): readonly Finding[] {
+function listOrder(vault: Acl, policies: readonly Policy[]): readonly Finding[] {
   const wildcards = vault.rules.filter(({ pattern }) => pattern.kind !== 'exact');
-  const paths = wildcards.flatMap(({ pattern }) => {
+  const slashed = wildcards.map(({ pattern }) => withSlash(pattern));
+  const paths = new Set<string | undefined>();
+  for (const { pattern } of wildcards) {
     const folders = foldersOf(pattern);
-    return folders ? wildcards.map((other) => meet(folders, withSlash(other.pattern))) : [];
-  });
-  return [...new Set(paths)].flatMap((path) => {
+    if (folders) for (const other of slashed) paths.add(meet(folders, other));
+  }
+  if (paths.size === 0) return [];
+  const openbao = new Acl(policies, { listOrder: 'openbao' });
+  return [...paths].flatMap((path) => {
     if (path === undefined) return [];
     const [inVault, inOpenbao] = [vault, openbao].map((acl) => acl.decide({ path, op: 'list' }));
     if (!inVault?.by || !inOpenbao?.by || inVault.allowed === inOpenbao.allowed) return [];

@@ -9,9 +9,12 @@ export const ANY_SEGMENT = 'anything';
 export function meet(a: Shape, b: Shape): string | undefined {
   const path: string[] = [];
   for (let index = 0; ; index += 1) {
-    const [inA, inB] = [a.segments[index]!, b.segments[index]!];
-    const [lastA, lastB] = [index === a.segments.length - 1, index === b.segments.length - 1];
-    const [endsA, endsB] = [lastA && a.open, lastB && b.open];
+    const inA = a.segments[index]!;
+    const inB = b.segments[index]!;
+    const lastA = index === a.segments.length - 1;
+    const lastB = index === b.segments.length - 1;
+    const endsA = lastA && a.open;
+    const endsB = lastB && b.open;
     if (endsA || endsB) {
       const rest = (endsB ? restOf(a, index, inB) : undefined) ?? (endsA ? restOf(b, index, inA) : undefined);
       return rest && [...path, ...rest].join('/');
@@ -37,8 +40,10 @@ function exampleOf(segment: string): string {
 /** Whether `wide` matches every path that `narrow` matches. */
 export function covers(wide: Shape, narrow: Shape): boolean {
   for (let index = 0; ; index += 1) {
-    const [inWide, inNarrow] = [wide.segments[index]!, narrow.segments[index]!];
-    const [lastWide, lastNarrow] = [index === wide.segments.length - 1, index === narrow.segments.length - 1];
+    const inWide = wide.segments[index]!;
+    const inNarrow = narrow.segments[index]!;
+    const lastWide = index === wide.segments.length - 1;
+    const lastNarrow = index === narrow.segments.length - 1;
     if (lastWide && wide.open) return inNarrow === '+' ? inWide === '' : inNarrow.startsWith(inWide);
     if (lastNarrow && narrow.open) return false;
     if (inWide !== '+' && inWide !== inNarrow) return false;

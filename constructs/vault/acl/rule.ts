@@ -93,7 +93,7 @@ export function normalRule(rule: PolicyRule): PolicyRule {
   const mfaMethods = sorted(rule.mfaMethods);
   return {
     path,
-    capabilities: CAPABILITIES.filter((capability) => rule.capabilities.some((given) => given === capability)),
+    capabilities: CAPABILITIES.filter((capability) => (rule.capabilities as readonly string[]).includes(capability)),
     ...(allowedParameters && { allowedParameters }),
     ...(deniedParameters && { deniedParameters }),
     ...(requiredParameters && { requiredParameters }),
@@ -131,9 +131,8 @@ function problemOf(rule: PolicyRule): string | undefined {
 }
 
 function normalLimits(limits: ParameterLimits | undefined): ParameterLimits | undefined {
-  const entries = Object.entries(limits ?? {}).map(
-    ([name, values]) => [name.toLowerCase(), uniqueValues(values)] as const,
-  );
+  if (!limits) return undefined;
+  const entries = Object.entries(limits).map(([name, values]) => [name.toLowerCase(), uniqueValues(values)] as const);
   return entries.length > 0 ? Object.fromEntries(entries.sort(byKey)) : undefined;
 }
 

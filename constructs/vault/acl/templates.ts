@@ -16,6 +16,7 @@ const DIRECTIVES = [
 
 /** Returns the directives between `{{` and `}}`. */
 export function directivesIn(path: string): readonly string[] {
+  if (!path.includes('{{')) return [];
   return [...path.matchAll(TEMPLATE)].map(([, directive]) => directive!.trim());
 }
 
@@ -26,11 +27,13 @@ export function isKnownDirective(directive: string): boolean {
 
 /** Removes the spaces around directives, so that equal templates are equal texts. */
 export function trimTemplates(path: string): string {
+  if (!path.includes('{{')) return path;
   return path.replace(TEMPLATE, (_, directive: string) => `{{${directive.trim()}}}`);
 }
 
 /** Checks what Vault checks when it stores a policy. */
 export function templateProblem(path: string): string | undefined {
+  if (!/\{\{|\}\}/.test(path)) return undefined;
   const [before = '', ...rest] = path.split('{{');
   const balanced = !before.includes('}}') && rest.every((piece) => piece.split('}}').length === 2);
   return balanced ? undefined : 'unbalanced templating characters. Write one }} after each {{.';
