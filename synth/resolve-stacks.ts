@@ -7,7 +7,6 @@ import {
   type TerraformStack,
   Tokenization,
 } from 'cdktf';
-import type { IConstruct } from 'constructs';
 import { type Block, isBlock } from './terraform-json';
 
 type Json = Record<string, unknown>;
@@ -20,9 +19,8 @@ type Json = Record<string, unknown>;
  */
 export function resolveStacks(stacks: readonly TerraformStack[]): readonly Block[] {
   const files = stacks.map((stack) => new TerraformFile(stack));
-  for (const file of files) file.add(file.stack.node.findAll());
-  // For each reference, CDKTF has now added an output to the other stack, and a remote state to this stack.
-  for (const file of files) file.add(file.stack.node.children);
+  // For each reference to another stack, CDKTF adds an output there and a remote state here. The next round finds them.
+  while (files.filter((file) => file.addNewElements()).length > 0);
   return files.map(({ json }) => json);
 }
 
@@ -31,32 +29,42 @@ class TerraformFile {
   readonly json: Json;
   private readonly metadata: Json;
   private readonly outputs: Json = {};
-  private readonly added = new Set<IConstruct>();
+  private readonly added = new Set<TerraformElement>();
   private readonly resolve: (value: unknown) => unknown;
 
-  constructor(readonly stack: TerraformStack) {
+  constructor(private readonly stack: TerraformStack) {
     this.metadata = { version: stack.node.tryGetContext('cdktfVersion'), stackName: stack.node.id, backend: 'local' };
     this.json = { '//': { metadata: this.metadata, outputs: this.outputs } };
     this.resolve = resolverOf(stack);
   }
 
-  /** Adds the elements among `constructs` that it does not have yet. */
-  add(constructs: readonly IConstruct[]): void {
-    for (const element of constructs) {
+  /** @returns whether the stack had new elements. */
+  addNewElements(): boolean {
+    const before = this.added.size;
+    for (const element of this.stack.node.findAll()) {
       if (!TerraformElement.isTerraformElement(element) || this.added.has(element)) continue;
       this.added.add(element);
       const metadata = this.resolve(element.toMetadata()) as Json;
       // Overrides, imports and moves are in the metadata.
-      if (Object.keys(metadata).length === 0 && isPlainResource(element) && this.addPlainResource(element)) continue;
+      if (Object.keys(metadata).length === 0 && this.addPlainResource(element)) continue;
       merge(this.metadata, metadata);
       merge(this.json, this.resolve(element.toTerraform()) as Json);
       if (TerraformOutput.isTerraformOutput(element)) merge(this.outputs, nested(element));
     }
+    return this.added.size > before;
   }
 
-  /** Adds what `toTerraform` would return, but faster. @returns false if only `toTerraform` can write the resource. */
-  private addPlainResource(resource: TerraformResource): boolean {
-    const { dependsOn, provider, node, terraformResourceType: type, friendlyUniqueId: uniqueId } = resource;
+  /**
+   * Adds a resource that has no meta-arguments except `depends_on` and `provider`, as `toTerraform` would, but faster.
+   *
+   * @returns false for any other element.
+   */
+  private addPlainResource(element: TerraformElement): boolean {
+    if (element.toTerraform !== TerraformResource.prototype.toTerraform) return false;
+    const resource = element as TerraformResource;
+    const { node, provisioners, terraformResourceType: type, friendlyUniqueId: uniqueId } = resource;
+    const { dependsOn, provider, count, forEach, lifecycle, connection } = resource.terraformMetaArguments;
+    if ((count ?? forEach ?? lifecycle ?? connection ?? provisioners) !== undefined) return false;
     let config: Json;
     try {
       config = this.resolve(resource['synthesizeAttributes']()) as Json;
@@ -65,21 +73,15 @@ class TerraformFile {
       return false;
     }
     if (dependsOn) config['depends_on'] = this.resolve(dependsOn);
-    if (provider) config['provider'] = this.resolve(provider.fqn);
+    if (provider) config['provider'] = this.resolve(provider);
     config['//'] = { metadata: { path: node.path, uniqueId } };
     this.json['resource'] ??= {};
     const byType = this.json['resource'] as Record<string, Json>;
     byType[type] ??= Object.create(null);
+    if (byType[type]![uniqueId]) return false;
     byType[type]![uniqueId] = config;
     return true;
   }
-}
-
-/** Whether it is a resource with no other meta-arguments than `depends_on` and `provider`. Most are. */
-function isPlainResource(element: TerraformElement): element is TerraformResource {
-  if (element.toTerraform !== TerraformResource.prototype.toTerraform) return false;
-  const { count, forEach, lifecycle, provisioners, connection } = element as TerraformResource;
-  return (count ?? forEach ?? lifecycle ?? provisioners ?? connection) === undefined;
 }
 
 /** Merges objects and joins lists. Unlike CDKTF's `deepMerge`, it does not copy what only `source` has. */

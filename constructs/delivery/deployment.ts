@@ -25,7 +25,10 @@ export interface DeploymentProps {
   readonly port: number;
   /** @default - that of the image */
   readonly command?: readonly [string, ...string[]];
-  /** Environment variables. They cannot contain secrets: one with a name such as `DB_PASSWORD` can only be a switch or a path. @default - none */
+  /**
+   * Environment variables. They cannot contain secrets: one with a name such as `DB_PASSWORD` can only be a switch, a delivered file or a
+   * path in lower case. @default - none
+   */
   readonly env?: Readonly<Record<string, string>>;
   /** Image of Vault. Deliveries by its agent need it. @default - no such deliveries */
   readonly agentImage?: string;
@@ -44,8 +47,8 @@ export interface DeploymentProps {
   readonly memoryMiB?: number;
 }
 
-/** A switch, or the path of a file. A random value in Base64 can also begin with a slash, but has capitals. */
-const noSecret = /^(true|false|[01]|(\/[a-z\d._-]+){2,})$/;
+/** A random value in Base64 can also begin with a slash, but has capitals. */
+const noSecret = /^(true|false|[01]|\/run\/secrets\/[\w./-]+|(\/[a-z\d._-]+){2,})$/;
 
 const schema = z.strictObject({
   image,

@@ -6,7 +6,7 @@ import { settings } from './helm-values';
 const skips =
   /(^|vault)(insecure|insecuretls|insecureskipverify|insecureskiptlsverify|skiptlsverify|tlsskipverify|skipverify)$/;
 
-/** Part of each of these names, and faster to search for. */
+/** Each name in `skips` contains one of these words, which are faster to find. */
 const mentions = /skip|insecure/i;
 
 export const tlsVerified: Guardrail = {

@@ -64,7 +64,7 @@ test('two parsers read any values as they were given', () => {
 });
 
 test.each([[new Date(0)], [Number.NaN], [undefined], [() => 1]])('%o in a list is refused', (value) => {
-  expect(() => valuesText({ list: [value] })).toThrow('cannot be a value of Helm');
+  expect(() => valuesText({ list: [value] })).toThrow(/^list: .* is not plain data/);
 });
 
 test('values are read as Helm reads their text, also if an override has changed it', () => {

@@ -74,7 +74,11 @@ test('small pods count against the number of pods in their namespace', () => {
 
 test('a secret cannot be a plain variable of a Deployment', () => {
   expect(
-    () => new Deployment(shop().app, { ...program, env: { USE_TOKEN: 'true', PRIVATE_KEY: '/run/key' } }),
+    () =>
+      new Deployment(shop().app, {
+        ...program,
+        env: { USE_TOKEN: 'true', PRIVATE_KEY: '/run/key', API_KEY: '/run/secrets/keys/apiKey' },
+      }),
   ).not.toThrow();
   for (const value of ['x', '/hunter2', '/Xq3/pT9a']) {
     expect(() => new Deployment(shop().app, { ...program, env: { DB_PASSWORD: value } })).toThrow(

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AwsProvider } from '@cdktf/provider-aws/lib/provider';
 import { SecurityGroup, type SecurityGroupConfig } from '@cdktf/provider-aws/lib/security-group';
-import { App, LocalBackend, TerraformIterator, TerraformStack, TerraformVariable } from 'cdktf';
+import { App, Lazy, LocalBackend, TerraformIterator, TerraformStack, TerraformVariable } from 'cdktf';
+import { Construct } from 'constructs';
 import { loadEnvironments } from '../../environments';
 import { prod } from '../../environments/prod';
 import { addStacks } from '../../stacks/environment-stacks';
@@ -31,6 +32,11 @@ function addRareFeatures(app: App): void {
   group('connected', { connection: { type: 'ssh', host: 'example.org' } });
   group('imported').importFrom('sg-1');
   group('moved').moveFromId('aws_security_group.old');
+  const nested = new Construct(stack, 'nested');
+  const late = () => (nested.node.children[0] ?? new SecurityGroup(nested, 'late')) as SecurityGroup;
+  group('lazy', { name: Lazy.stringValue({ produce: () => late().id }) });
+  group('same.id', { name: 'one' });
+  group('sameid', { description: 'two' });
   group('overridden').addOverride('name', 'other');
 }
 
