@@ -57,8 +57,8 @@ async function observe(world: World, servers: MonitoringServers, say: Say): Prom
   if (early.length > 0) throw new Error(`On a healthy Vault, ${early.join(', ')} fired`);
 
   say('four problems');
-  const sealed = await world.nodes.leader();
-  await sealed.as(world.rootToken).expect('PUT', 'sys/seal');
+  // Vault 1.21.1 has hung here once, while it waited for Raft to stop.
+  const sealed = await sealLeader(world).catch(() => world.heal().then(() => sealLeader(world)));
   const expected = [
     'VaultAuditFailing',
     'VaultCannotLoseNode',
@@ -84,6 +84,12 @@ async function observe(world: World, servers: MonitoringServers, say: Say): Prom
   return {
     happened: `Silence on a healthy Vault. Then ${expected.join(', ')} fired, and reached their Slack channel.`,
   };
+}
+
+async function sealLeader(world: World) {
+  const leader = await world.nodes.leader();
+  await leader.as(world.rootToken).expect('PUT', 'sys/seal');
+  return leader;
 }
 
 /** Leaves out the two alerts that must fire here: the heartbeat, and the one for kube-state-metrics, which does not run. */

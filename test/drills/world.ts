@@ -125,7 +125,12 @@ export class World {
     useAws(this.aws.url);
     await this.kms.open();
     for (const node of this.nodes.all) node.signal('SIGCONT');
-    for (const node of this.nodes.all) if ((await node.health()) === 'down') await node.start();
+    for (const node of this.nodes.all) {
+      if ((await node.health()) !== 'down') continue;
+      // A process that hangs still has the lock on its data.
+      await node.kill();
+      await node.start();
+    }
     await Promise.all(this.nodes.all.map((node) => node.untilUnsealed()));
     await this.untilWhole();
   }
