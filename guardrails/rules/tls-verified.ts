@@ -6,9 +6,6 @@ import { settings } from './helm-values';
 const skips =
   /(^|vault)(insecure|insecuretls|insecureskipverify|insecureskiptlsverify|skiptlsverify|tlsskipverify|skipverify)$/;
 
-/** Each name in `skips` contains one of these words, which are faster to find. */
-const mentions = /skip|insecure/i;
-
 export const tlsVerified: Guardrail = {
   id: 'SR-TLS-02',
   title: 'Every client verifies certificates, and the Vault provider uses https',
@@ -25,8 +22,8 @@ export const tlsVerified: Guardrail = {
 };
 
 function skipsVerification({ name, value }: Leaf): boolean {
-  if (mentions.test(name) && skips.test(normalized(name))) return value !== false && value !== 'false' && value !== '';
-  if (typeof value !== 'string' || !mentions.test(value)) return false;
+  if (skips.test(normalized(name))) return value !== false && value !== 'false' && value !== '';
+  if (typeof value !== 'string' || !/skip|insecure/i.test(value)) return false;
   // Settings inside a longer string, such as HCL or a command line.
   const switchedOn = value.matchAll(/([\w-]+)"?\s*[=:]\s*"?(true|1)\b/g);
   return [...switchedOn].some(([, setting]) => skips.test(normalized(setting!)));

@@ -41,9 +41,9 @@ function addRareFeatures(app: App): void {
 }
 
 test.each([
-  ['an environment', add],
-  ['rare features', addRareFeatures],
-])('the written files are the same as those of CDKTF: %s', (name, add) => {
+  ['an environment', add, 12],
+  ['rare features', addRareFeatures, 1],
+])('we write the same files as CDKTF for %s', (name, add, fewerFiles) => {
   const [ours, theirs] = [join(outdir, `${name} ours`), join(outdir, `${name} theirs`)];
   synthesizeApp(environments, add, ours).write();
   const app = new App({ outdir: theirs });
@@ -52,7 +52,7 @@ test.each([
   const files = readdirSync(theirs, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => join(parentPath, name).slice(theirs.length + 1));
-  expect(files.length).toBeGreaterThan(1);
+  expect(files.length).toBeGreaterThan(fewerFiles);
   for (const file of files) expect(contentOf(ours, file)).toEqual(contentOf(theirs, file));
 });
 
