@@ -1,11 +1,4 @@
-import { checkStacks, findingText } from './guardrails/check';
-import { runProgram } from './synth/run-program';
-import { synthesize } from './synth/synthesize';
+import { synth } from 'strongroom';
+import config from './strongroom.config';
 
-runProgram(() => {
-  const synthesis = synthesize();
-  const { findings } = checkStacks(synthesis.stacks);
-  if (findings.length === 0) return synthesis.write();
-  console.error(findings.map(findingText).join('\n'));
-  process.exitCode = 2;
-});
+synth(config);

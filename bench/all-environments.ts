@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkStacks } from '../guardrails/check';
+import { checkStacks } from '../checks/guardrails/check';
 import { synthesize } from '../synth/synthesize';
 
 /** What `npm start` does, without printing: every environment synthesized and checked. */

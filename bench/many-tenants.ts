@@ -2,17 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Construct } from 'constructs';
-import { accessSummary } from '../access/report';
+import { accessSummary } from '../checks/access/report';
+import { checkStacks } from '../checks/guardrails/check';
+import type { Tenant } from '../config/tenant';
 import { Duration } from '../constructs/vault/duration';
 import { KvEngine } from '../constructs/vault/engines/kv-engine';
 import { random, writtenAt } from '../constructs/vault/engines/kv-field';
 import { Workload } from '../constructs/vault/workload';
-import { loadEnvironments } from '../environments';
-import { checkStacks } from '../guardrails/check';
 import { addStacks } from '../stacks/environment-stacks';
 import { TenantStack } from '../stacks/tenant-stack';
-import { synthesizeApp } from '../synth/synthesize';
-import type { Tenant } from '../tenants/tenant';
+import { synthesizeApp } from '../synth/synthesize-app';
+import { example, loadEnvironments } from '../test/example/project';
 
 /** As large as KGC: three secrets, two workloads, twenty rules. */
 function tenant(name: string): Tenant {
@@ -55,7 +55,7 @@ const environment = loadEnvironments().find(({ name }) => name === 'prod')!;
 const { stacks, write } = synthesizeApp(
   [environment],
   (app) => {
-    addStacks(app, environment);
+    addStacks(app, environment, example);
     for (let index = 0; index < Number(process.argv[2]); index += 1) {
       new TenantStack(app, environment, `tenant-${index}`, tenant(`team-${index}`));
     }

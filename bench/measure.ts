@@ -33,7 +33,7 @@ function runOnce(program: string): Promise<Usage> {
     const child = spawn(
       process.execPath,
       [
-        ...(file.endsWith('.ts') ? ['-r', join(__dirname, '../transpile.js')] : []),
+        ...(file.endsWith('.ts') ? ['-r', 'tsx/cjs'] : []),
         ...['-r', join(__dirname, 'report-usage.js'), join(__dirname, file), ...args],
       ],
       { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] },

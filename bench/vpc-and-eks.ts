@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App } from 'cdktf';
-import { loadEnvironments } from '../environments';
 import { ClusterStack } from '../stacks/cluster-stack';
 import { NetworkStack } from '../stacks/network-stack';
+import { loadEnvironments } from '../test/example/project';
 
 // Tutorials import classes from their package instead of from their files. The name of a package as argument shows what that costs.
 const [, , barrel] = process.argv;

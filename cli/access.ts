@@ -1,12 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { htmlPage } from '../access/html';
-import { changesSinceCommitted, writePages } from '../access/markdown';
-import { Reaches } from '../access/page/reaches';
-import { pathsIn, possibleReaders, usersOf } from '../access/readers';
-import { type AccessReport, accessReport } from '../access/report';
+import { htmlPage } from '../checks/access/html';
+import { changesSinceCommitted, writePages } from '../checks/access/markdown';
+import { Reaches } from '../checks/access/page/reaches';
+import { pathsIn, possibleReaders, usersOf } from '../checks/access/readers';
+import { type AccessReport, accessReport } from '../checks/access/report';
+import { suggestion } from '../constructs/suggestion';
+import { UserError } from '../constructs/user-error';
 import { stacksAt } from '../synth/base-branch';
-import { suggestion } from '../synth/suggestion';
+import { inProject } from '../synth/load-project';
 import { synthesize } from '../synth/synthesize';
 import { colour, counted, paragraph, table } from './output';
 
@@ -22,14 +24,15 @@ interface AccessOptions {
 
 export function access({ env, json, write, check, path, html, base }: AccessOptions): void {
   if (html && (json || write || check || path !== undefined)) {
-    throw new Error('--html cannot be used with --json, --write, --check or --path. Choose one.');
+    throw new UserError('--html cannot be used with --json, --write, --check or --path. Choose one.');
   }
-  if (base !== undefined && !html) throw new Error('--base is for --html, which shows the differences. Add --html.');
+  if (base !== undefined && !html)
+    throw new UserError('--base is for --html, which shows the differences. Add --html.');
   if (env !== undefined && (write || check)) {
-    throw new Error('--env cannot be used with --write or --check, which compare all environments. Leave it out.');
+    throw new UserError('--env cannot be used with --write or --check, which compare all environments. Leave it out.');
   }
   if (path !== undefined && (write || check)) {
-    throw new Error('--path cannot be used with --write or --check, which compare all paths. Leave it out.');
+    throw new UserError('--path cannot be used with --write or --check, which compare all paths. Leave it out.');
   }
   const { environments, stacks } = synthesize(env !== undefined ? { environment: env } : {});
   const reports = environments
@@ -89,7 +92,7 @@ function writeHtml(reports: readonly AccessReport[], base?: string): void {
     const stacks = old.filter(({ environment }) => environment.name === now.environment);
     return { now, ...(stacks.length > 0 && { before: accessReport(now.environment, stacks) }) };
   });
-  const file = '.strongroom/access.html';
+  const file = inProject('.strongroom/access.html');
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, htmlPage({ reports: compared, ...(base !== undefined && { base }) }));
   console.log(`Wrote ${file}. Open it in a browser. It needs no server.`);
@@ -108,7 +111,7 @@ function showReaders(given: string, reports: readonly AccessReport[], json?: boo
   const path = [given, ...named].find((one) => one !== undefined && paths.includes(one));
   if (path === undefined) {
     const others = 'docs/access lists all paths.';
-    throw new Error(`--path: there is no '${given}'. ${suggestion(given, paths, others)}`);
+    throw new UserError(`--path: there is no '${given}'. ${suggestion(given, paths, others)}`);
   }
   const having = reports.filter((report) => pathsIn(report).includes(path));
   const found = having.map((report) => ({ environment: report.environment, ...readersOf(path, report) }));

@@ -1,6 +1,7 @@
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { mistakesIn, shown } from '../constructs/explain';
+import { UserError } from '../constructs/user-error';
 import { Acl } from '../constructs/vault/acl/acl';
 import { operations } from '../constructs/vault/acl/operations';
 import { parse } from '../constructs/vault/acl/parse';
@@ -57,11 +58,11 @@ function requestIn(line: string): z.infer<typeof schema> {
   try {
     request = JSON.parse(line);
   } catch {
-    throw new Error(`${shown(line)} is not JSON. ${format}`);
+    throw new UserError(`${shown(line)} is not JSON. ${format}`);
   }
   const { data } = schema.safeParse(request);
   if (data) return data;
-  throw new Error(`${mistakesIn(schema, request)[0]} ${format}`);
+  throw new UserError(`${mistakesIn(schema, request)[0]} ${format}`);
 }
 
 function policyFrom(text: string, index: number) {
@@ -69,6 +70,6 @@ function policyFrom(text: string, index: number) {
   try {
     return { name, rules: parse(text).rules };
   } catch (error) {
-    throw new Error(`${name}: ${(error as Error).message}`);
+    throw new UserError(`${name}: ${(error as Error).message}`);
   }
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
+import { UserError } from '../constructs/user-error';
 import { Acl, type MergedRule, type Policy } from '../constructs/vault/acl/acl';
 import { explain } from '../constructs/vault/acl/explain';
 import { lint } from '../constructs/vault/acl/lint';
@@ -75,7 +76,9 @@ function readPolicy(file: string): Policy {
     return { name: basename(file, extname(file)), rules: parse(readFileSync(file, 'utf8')).rules };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'EISDIR') throw new Error(`'${file}' is a folder. Name a file.`);
-    throw new Error(code ? `Cannot read the policy file '${file}' (${code}). Check its name.` : `${file}, ${message}`);
+    if (code === 'EISDIR') throw new UserError(`'${file}' is a folder. Name a file.`);
+    throw new UserError(
+      code ? `Cannot read the policy file '${file}' (${code}). Check its name.` : `${file}, ${message}`,
+    );
   }
 }

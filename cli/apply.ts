@@ -1,7 +1,8 @@
-import type { Environment } from '../environments/environment';
-import { checkStacks, findingText } from '../guardrails/check';
-import { holdsData } from '../guardrails/rules/data-survives';
-import { suggestion } from '../synth/suggestion';
+import { checkStacks, findingText } from '../checks/guardrails/check';
+import { holdsData } from '../checks/guardrails/rules/data-survives';
+import type { Environment } from '../config/environment';
+import { suggestion } from '../constructs/suggestion';
+import { UserError } from '../constructs/user-error';
 import { synthesizeOne } from '../synth/synthesize';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { wavesAmong } from '../synth/waves';
@@ -31,16 +32,16 @@ export async function apply(name: string, parts: readonly string[], options: App
   const loggedIn = Boolean(process.env['VAULT_TOKEN']);
   const selected = select(environment, stacks, parts, loggedIn);
   const { digest } = options;
-  if (digest !== undefined && !options.saved) throw new Error('--digest is for saved plans. Add --saved.');
+  if (digest !== undefined && !options.saved) throw new UserError('--digest is for saved plans. Add --saved.');
   const saved = options.saved ? await readPlans(environment, currentCommit(), digest) : undefined;
   const unreachable = stacks.find((stack) => parts.length === 0 && saved?.has(stack.name) && !selected.includes(stack));
   if (unreachable)
-    throw new Error(
+    throw new UserError(
       `Nothing was applied: the saved plan of ${unreachable.name} needs a token for Vault in VAULT_TOKEN.`,
     );
   const wanted = selected.filter((stack) => !saved || saved.has(stack.name));
   const { findings } = checkStacks(wanted);
-  if (findings.length > 0) throw new Error(`Nothing was applied.\n${findings.map(findingText).join('\n')}`);
+  if (findings.length > 0) throw new UserError(`Nothing was applied.\n${findings.map(findingText).join('\n')}`);
   await terraformVersion();
   const { arn } = await callerIn(environment);
   refuseWithoutAccess(arn, stacks, wanted);
@@ -72,7 +73,7 @@ export async function apply(name: string, parts: readonly string[], options: App
     return changed ? undefined : 'no changes';
   });
   if (!done) {
-    throw new Error(
+    throw new UserError(
       `Applied ${counted(applied.length, 'stack')} of ${wanted.length}${applied.length > 0 ? `: ${applied.join(', ')}` : ''}. ` +
         'Fix the problem, then run the same command again. It continues with the others.',
     );
@@ -89,7 +90,7 @@ export async function apply(name: string, parts: readonly string[], options: App
   }
 }
 
-/** Reads all saved plans. @throws Error before anything is applied, if one cannot be applied. */
+/** Reads all saved plans. @throws UserError before anything is applied, if one cannot be applied. */
 async function checkAll(
   stacks: readonly SynthesizedStack[],
   saved: PlanFiles,
@@ -100,7 +101,7 @@ async function checkAll(
     await terraform.withPlan(stack, async (plan) => check(stack, plan), saved.get(stack.name));
     return undefined;
   });
-  if (!readable) throw new Error('Nothing was applied.');
+  if (!readable) throw new UserError('Nothing was applied.');
 }
 
 /** Applies a saved plan. If the state has changed since, makes a new plan, and applies it if everything in it was reviewed. */
@@ -127,7 +128,7 @@ async function applyReviewed(
   return terraform.withPlan(stack, (plan) => {
     const others = changedResources(stack, unreviewed(plan, stale));
     if (others.length === 0) return applyPlan(plan);
-    throw new Error(
+    throw new UserError(
       `${stack.name} has changed since its plan was reviewed, so nothing of it was applied. Not reviewed:\n` +
         `${others.map((one) => `  ${resourceLine(one)}`).join('\n')}\n` +
         `Save and review the new plan: npx strongroom plan ${stack.environment.name} --save`,
@@ -138,7 +139,7 @@ async function applyReviewed(
 /** Types of resources that only a named approval can delete or replace. */
 const protectedTypes = [...holdsData, 'aws_kms_key', 'aws_kms_replica_key'];
 
-/** @throws Error if a plan deletes or replaces a resource that holds data, and nobody has approved it by its construct path. */
+/** @throws UserError if a plan deletes or replaces a resource that holds data, and nobody has approved it by its construct path. */
 function refuseLosses(stack: SynthesizedStack, plan: Plan, approved: readonly string[] = []): void {
   if (stack.environment.disposable) return;
   const lost = changedResources(stack, plan)
@@ -146,7 +147,7 @@ function refuseLosses(stack: SynthesizedStack, plan: Plan, approved: readonly st
     .map(({ path }) => `${stack.part}/${path}`)
     .filter((path) => !approved.includes(path));
   if (lost.length === 0) return;
-  throw new Error(
+  throw new UserError(
     `${stack.name}: this would delete or replace ${lost.join(', ')}, with all data. ` +
       `To allow it, add ${lost.map((path) => `--approve ${path}`).join(' ')}.`,
   );
@@ -163,18 +164,18 @@ function select(
   const unknown = parts.find((part) => !known.some((stack) => stack.part === part));
   if (unknown) {
     const names = known.map(({ part }) => part);
-    throw new Error(`${name} has no stack '${unknown}' to apply. ${suggestion(unknown, names)}`);
+    throw new UserError(`${name} has no stack '${unknown}' to apply. ${suggestion(unknown, names)}`);
   }
   const insideVault = (stack: SynthesizedStack) => stack.uses('vault');
   if (parts.length === 0) return known.filter((stack) => loggedIn || !insideVault(stack));
   const wanted = known.filter(({ part }) => parts.includes(part));
   const inside = wanted.find(insideVault);
   if (inside && !loggedIn)
-    throw new Error(`${inside.name} is inside Vault. Log in, and put the token into VAULT_TOKEN.`);
+    throw new UserError(`${inside.name} is inside Vault. Log in, and put the token into VAULT_TOKEN.`);
   return wanted;
 }
 
-/** @throws Error if the caller could create the cluster, but then not use it. */
+/** @throws UserError if the caller could create the cluster, but then not use it. */
 function refuseWithoutAccess(
   caller: string,
   stacks: readonly SynthesizedStack[],
@@ -186,7 +187,7 @@ function refuseWithoutAccess(
     .filter(({ config }) => config['kubernetes_groups'] === undefined)
     .map(({ config }) => String(config['principal_arn']));
   if (!inCluster || admins.some((arn) => hasAssumed(caller, arn))) return;
-  throw new Error(
+  throw new UserError(
     `${caller} has no access to the cluster, which ${inCluster.name} needs. Assume one of these roles first: ${admins.join(', ')}.`,
   );
 }
@@ -194,9 +195,9 @@ function refuseWithoutAccess(
 async function confirm({ name, account, region }: Environment, stacks: readonly SynthesizedStack[]): Promise<void> {
   const rows = wavesAmong(stacks).flatMap((wave, index) => wave.map((stack) => [index + 1, stack.name]));
   console.error(table(['wave', 'stack'], rows));
-  if (!process.stdin.isTTY) throw new Error('Nothing was applied. To apply without a confirmation, add --yes.');
+  if (!process.stdin.isTTY) throw new UserError('Nothing was applied. To apply without a confirmation, add --yes.');
   const answer = await ask(
     `Apply ${counted(stacks.length, 'stack')} to account ${account} in ${region}? Type ${name}: `,
   );
-  if (answer !== name) throw new Error('Nothing was applied, because you did not confirm.');
+  if (answer !== name) throw new UserError('Nothing was applied, because you did not confirm.');
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { inProject } from '../synth/load-project';
 import * as values from './option-values';
 
 /** Arguments and options that several commands have. */
@@ -9,7 +10,7 @@ export const keys = [
   '--keys <folder>',
   'folder with <fingerprint>.asc, the public key of each holder',
   values.existingFolder,
-  'environments/keys',
+  inProject('environments/keys'),
 ] as const;
 export const dryRun = ['--dry-run', 'show what would happen, and change nothing'] as const;
 

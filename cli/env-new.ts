@@ -4,15 +4,17 @@ import { dirname, join } from 'node:path';
 import { Script } from 'node:vm';
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { z } from 'zod';
-import { pageOf } from '../access/markdown';
-import { accessReport } from '../access/report';
+import { pageOf } from '../checks/access/markdown';
+import { accessReport } from '../checks/access/report';
+import { checkStacks, findingText } from '../checks/guardrails/check';
+import type { Environment, EnvironmentInput } from '../config/environment';
+import { type Answers, newEnvironment, proposals } from '../config/new-environment';
+import { placeholdersIn } from '../config/placeholders';
+import type { Project } from '../config/project';
+import { CONSEQUENCES } from '../config/schema/sharing';
 import { mistakesIn } from '../constructs/explain';
-import { loadEnvironments } from '../environments';
-import type { Environment, EnvironmentInput } from '../environments/environment';
-import { type Answers, newEnvironment, proposals } from '../environments/new-environment';
-import { placeholdersIn } from '../environments/placeholders';
-import { CONSEQUENCES } from '../environments/schema/sharing';
-import { checkStacks, findingText } from '../guardrails/check';
+import { UserError } from '../constructs/user-error';
+import { loadProject } from '../synth/load-project';
 import { synthesize } from '../synth/synthesize';
 import { counted } from './output';
 import { ask } from './prompt';
@@ -55,44 +57,44 @@ export async function createEnvironment(
   name: string | undefined,
   { from, yes, ...options }: EnvNewOptions,
 ): Promise<void> {
-  const existing = loadEnvironments();
+  const project = loadProject();
   const given = { ...(from !== undefined && answersIn(from)), ...options, ...(name !== undefined && { name }) };
-  const answers = await completed(given, existing, process.stdin.isTTY ? ask : undefined);
-  const { environment } = newEnvironment(answers, existing);
+  const answers = await completed(given, project, process.stdin.isTTY ? ask : undefined);
+  const { environment } = newEnvironment(answers, project);
   if (!yes) await confirmSharing(environment);
-  const files = filesOf(answers, existing);
+  const files = filesOf(answers, project);
   writeAll(files);
   console.log(`Wrote ${[...files.keys()].join(', ')}. The stacks have no findings.`);
-  const examples = placeholdersIn(environment).length;
+  const examples = placeholdersIn(environment, loadProject().organization).length;
   const left = `${counted(examples, 'example value')} left. To list them: npx strongroom preflight ${answers.name}`;
   if (examples > 0) console.log(left);
   console.log('\nCommit the files. Then run:');
   for (const command of ['preflight', 'bootstrap', 'apply']) console.log(`  npx strongroom ${command} ${answers.name}`);
 }
 
-/** @throws Error if other environments have the same account or holders, and the user does not confirm it. */
+/** @throws UserError if other environments have the same account or holders, and the user does not confirm it. */
 async function confirmSharing({ name, sharesWith }: Environment): Promise<void> {
   const shared = Object.entries(sharesWith).flatMap(([other, kinds]) =>
     kinds.map((what) => `${what}: also in use by '${other}'. ${CONSEQUENCES[what]}`),
   );
   if (shared.length === 0) return;
   const text = shared.join('\n');
-  if (!process.stdin.isTTY) throw new Error(`${text}\nUse others, or confirm it with --yes.`);
+  if (!process.stdin.isTTY) throw new UserError(`${text}\nUse others, or confirm it with --yes.`);
   const answer = await ask(`${text}\nType ${name} to confirm: `);
-  if (answer !== name) throw new Error('Nothing was written, because you did not confirm.');
+  if (answer !== name) throw new UserError('Nothing was written, because you did not confirm.');
 }
 
 /**
  * Reads answers from YAML, by the names of the options.
  *
- * @throws Error with a line for each mistake.
+ * @throws UserError with a line for each mistake.
  */
 function answersIn(file: string): Partial<Answers> {
   const optionOf = (field: string) => (field === 'costCentre' ? 'cost-centre' : field);
   const fields = Object.keys(questions).map((field) => [optionOf(field), z.string().optional()]);
   const answers = yamlIn(file);
   const mistakes = mistakesIn(z.strictObject(Object.fromEntries(fields)), answers);
-  if (mistakes.length > 0) throw new Error(mistakes.map((mistake) => `${file}: ${mistake}`).join('\n'));
+  if (mistakes.length > 0) throw new UserError(mistakes.map((mistake) => `${file}: ${mistake}`).join('\n'));
   const { 'cost-centre': costCentre, ...others } = answers as Record<string, string>;
   return { ...others, ...(costCentre !== undefined && { costCentre }) };
 }
@@ -102,7 +104,7 @@ function yamlIn(file: string) {
   try {
     return load(readFileSync(file, 'utf8'), { schema: FAILSAFE_SCHEMA });
   } catch (error) {
-    throw new Error(`${file} is not valid YAML: ${(error as Error).message.split('\n', 1)[0]}`);
+    throw new UserError(`${file} is not valid YAML: ${(error as Error).message.split('\n', 1)[0]}`);
   }
 }
 
@@ -110,16 +112,16 @@ function yamlIn(file: string) {
  * Asks for the answers that are not given.
  *
  * @param question Asks a person. @default - the proposals are used
- * @throws Error if a given answer is not valid, or if one without a proposal is missing.
+ * @throws UserError if a given answer is not valid, or if one without a proposal is missing.
  */
 export async function completed(
   given: Partial<Answers>,
-  existing: readonly Environment[],
+  project: Project,
   question?: (text: string) => Promise<string>,
 ): Promise<Answers> {
-  const proposed = proposals(existing);
+  const proposed = proposals(project.environments);
   const check = (answers: Partial<Answers>) => {
-    const { name } = newEnvironment({ ...unanswered, ...proposed, ...answers }, existing).environment;
+    const { name } = newEnvironment({ ...unanswered, ...proposed, ...answers }, project).environment;
     refuseName(name);
   };
   check(given);
@@ -130,7 +132,7 @@ export async function completed(
   for (const field of Object.keys(questions) as (keyof Answers)[]) {
     const proposal = proposed[field];
     while (answers[field] === undefined) {
-      if (!question && proposal === undefined) throw new Error(missing(field));
+      if (!question && proposal === undefined) throw new UserError(missing(field));
       const hint = proposal === undefined ? '' : ` [${proposal}]`;
       const answer = (await question?.(`${questions[field]}${hint}: `)) || (proposal ?? '');
       try {
@@ -154,10 +156,10 @@ function missing(field: keyof Answers): string {
 function refuseName(name: string): void {
   const isFree = !new RegExp(`\\b${name}\\b`).test(readFileSync(indexFile, 'utf8')) && !(name in globalThis);
   if (!isFree || !isIdentifier(name)) {
-    throw new Error(`name: '${name}' has another meaning in ${indexFile} or in TypeScript. Use another name.`);
+    throw new UserError(`name: '${name}' has another meaning in ${indexFile} or in TypeScript. Use another name.`);
   }
   const taken = [join('environments', name), join('environments', `${name}.ts`)].find((path) => existsSync(path));
-  if (taken) throw new Error(`name: '${name}' is not free, because ${taken} exists. Use another name.`);
+  if (taken) throw new UserError(`name: '${name}' is not free, because ${taken} exists. Use another name.`);
 }
 
 function isIdentifier(name: string): boolean {
@@ -173,14 +175,14 @@ const indexFile = 'environments/index.ts';
 /**
  * Returns the content of each file to write, by path.
  *
- * @throws Error if a guardrail has a finding.
+ * @throws UserError if a guardrail has a finding.
  */
-export function filesOf(answers: Answers, existing: readonly Environment[]): ReadonlyMap<string, string> {
-  const { input, environment } = newEnvironment(answers, existing);
+export function filesOf(answers: Answers, project: Project): ReadonlyMap<string, string> {
+  const { input, environment } = newEnvironment(answers, project);
   const { name } = environment;
-  const { stacks } = synthesize({ environments: [...existing, environment], environment: name });
-  const { findings } = checkStacks(stacks);
-  if (findings.length > 0) throw new Error(findings.map(findingText).join('\n'));
+  const { stacks } = synthesize({ project, environments: [...project.environments, environment], environment: name });
+  const { findings } = checkStacks(stacks, project);
+  if (findings.length > 0) throw new UserError(findings.map(findingText).join('\n'));
   const file = `environments/${name}.ts`;
   return new Map([
     [file, formatted(file, sourceOf(input))],
@@ -192,7 +194,7 @@ export function filesOf(answers: Answers, existing: readonly Environment[]): Rea
 function sourceOf(input: EnvironmentInput): string {
   const fields = Object.entries(input).map(([field, value]) => `${field}: ${JSON.stringify(value)},`);
   return [
-    "import type { EnvironmentInput } from './environment';\n",
+    "import type { EnvironmentInput } from 'strongroom';\n",
     `export const ${input.name} = {`,
     ...fields,
     '} satisfies EnvironmentInput;\n',
@@ -209,7 +211,7 @@ function withEnvironment(index: string, name: string): string {
   lines.splice(before + 1, 0, `import { ${name} } from './${name}';`);
   const listed = lines.join('\n').replace(/^(const all = \[[^\]]*?),?\s*\];$/m, `$1, ${name}];`);
   if (listed !== lines.join('\n')) return listed;
-  throw new Error(`${indexFile}: there is no list 'const all = [...]'. Restore it, so that ${name} can be added.`);
+  throw new UserError(`${indexFile}: there is no list 'const all = [...]'. Restore it, so that ${name} can be added.`);
 }
 
 function formatted(file: string, source: string): string {
@@ -231,6 +233,8 @@ function writeAll(files: ReadonlyMap<string, string>): void {
     }
   } catch (error) {
     for (const file of created) rmSync(file, { force: true });
-    throw new Error(`Cannot write the environment (${(error as NodeJS.ErrnoException).code}). Nothing was changed.`);
+    throw new UserError(
+      `Cannot write the environment (${(error as NodeJS.ErrnoException).code}). Nothing was changed.`,
+    );
   }
 }

@@ -1,15 +1,16 @@
 import { basename } from 'node:path';
+import { settings } from '../checks/guardrails/rules/helm-values';
+import { charts as allCharts } from '../config/versions';
+import type { Chart } from '../constructs/platform/chart';
 import { imageName, locateImage } from '../constructs/platform/image';
-import { loadEnvironments } from '../environments';
-import { charts as allCharts } from '../environments/versions';
-import { settings } from '../guardrails/rules/helm-values';
 import { customResources } from '../synth/custom-resources';
+import { loadProject } from '../synth/load-project';
 import { synthesizeOne } from '../synth/synthesize';
 import type { SynthesizedElement, SynthesizedStack } from '../synth/synthesized-stack';
 
 /** Prints the environments that are not disposable, in the order in which they are applied. */
 export function environments({ json }: { readonly json?: boolean }): void {
-  const names = loadEnvironments().flatMap(({ name, disposable }) => (disposable ? [] : name));
+  const names = loadProject().environments.flatMap(({ name, disposable }) => (disposable ? [] : name));
   console.log(json ? JSON.stringify(names) : names.join('\n'));
 }
 
@@ -61,13 +62,17 @@ function imagesIn(element: SynthesizedElement): readonly string[] {
   });
 }
 
-/** Charts of `environments/versions.ts` that stacks install. The chart of a release is a name, or a path in the folder of charts. */
-export function chartsOf(stacks: readonly SynthesizedStack[]) {
-  const installed = stacks
-    .flatMap((stack) => stack.resources('helm_release'))
-    .map(({ config }) => basename(String(config['chart'])));
-  // The chart of Vault is there twice, with other images.
-  return [...new Map(Object.values(allCharts).map((chart) => [chart.name, chart])).values()].filter(
-    ({ name, version }) => installed.includes(name) || installed.includes(`${name}-${version}.tgz`),
+/** Charts of the table of versions that stacks install, in the versions of their releases. */
+export function chartsOf(
+  stacks: readonly SynthesizedStack[],
+): readonly Pick<Chart, 'repository' | 'name' | 'version'>[] {
+  const releases = stacks.flatMap((stack) => stack.resources('helm_release'));
+  const installed = Object.values(allCharts).flatMap(({ repository, name }) =>
+    releases
+      // The chart of a release is a name, or a path in the folder of charts.
+      .filter(({ config }) => [name, `${name}-${config['version']}.tgz`].includes(basename(String(config['chart']))))
+      .map(({ config }) => ({ repository, name, version: String(config['version']) })),
   );
+  // The chart of Vault is installed twice, with other images.
+  return [...new Map(installed.map((chart) => [`${chart.name} ${chart.version}`, chart])).values()];
 }

@@ -1,4 +1,4 @@
-import { helmValues } from '../guardrails/rules/helm-values';
+import { helmValues } from '../checks/guardrails/rules/helm-values';
 import type { SynthesizedElement, SynthesizedStack } from '../synth/synthesized-stack';
 import { blocks, texts } from '../synth/terraform-json';
 

@@ -1,4 +1,4 @@
-import { helmValues } from '../guardrails/rules/helm-values';
+import { helmValues } from '../checks/guardrails/rules/helm-values';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 
 /** What the scheduler reserves on nodes. */

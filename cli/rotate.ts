@@ -1,3 +1,4 @@
+import { UserError } from '../constructs/user-error';
 import { synthesizeOne } from '../synth/synthesize';
 import type { VaultClient } from './clients/vault';
 import { connect } from './clients/vault-connection';
@@ -24,7 +25,7 @@ export async function rotate(environment: string, { secret: paths, json }: Rotat
   const declared = declaredSecrets(stacks);
   const unknown = paths?.find((path) => !declared.some((secret) => secret.path === path));
   if (unknown !== undefined) {
-    throw new Error(
+    throw new UserError(
       `--secret: no stack of ${environment} declares '${unknown}'. Write <mount>/<path>, for example ${declared[0]?.path}.`,
     );
   }

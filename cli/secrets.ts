@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { UserError } from '../constructs/user-error';
 import { type KvFields, parseFields } from '../constructs/vault/engines/kv-field';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { type VaultClient, VaultRefusal } from './clients/vault';
@@ -59,7 +60,7 @@ const metadata = z.object({
   }),
 });
 
-/** @throws Error if Vault has no such secret, or its metadata does not come from a stack. */
+/** @throws UserError if Vault has no such secret, or its metadata does not come from a stack. */
 export async function readStatus(
   vault: VaultClient,
   { mount, name, path, stack }: DeclaredSecret,
@@ -68,7 +69,7 @@ export async function readStatus(
   const answer = await vault.expect('GET', `${mount}/metadata/${name}`);
   const { data, error } = metadata.safeParse(answer.data);
   if (!data)
-    throw new Error(`${path}: its metadata has no valid ${error.issues[0]?.path.join('.')}. Apply ${stack} again.`);
+    throw new UserError(`${path}: its metadata has no valid ${error.issues[0]?.path.join('.')}. Apply ${stack} again.`);
   const { current_version: version, updated_time: writtenAt, custom_metadata: labels } = data;
   const { class: secretClass, rotation_days: limitDays } = labels;
   const age = (now.getTime() - writtenAt.getTime()) / 86_400_000;
@@ -136,7 +137,7 @@ export interface Outcome extends Partial<Pick<SecretStatus, 'class' | 'ageDays' 
   readonly reason?: string;
 }
 
-interface Failure {
+export interface Failure {
   readonly state: 'refused' | 'not applied' | 'failed';
   readonly reason: string;
 }

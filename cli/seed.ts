@@ -1,6 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { UserError } from '../constructs/user-error';
 import type { KvFields } from '../constructs/vault/engines/kv-field';
 import { synthesizeOne } from '../synth/synthesize';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
@@ -114,7 +115,7 @@ function seedableRoot(mount: string, stack: string, client: string, rotate?: str
       await vault.expect('POST', path, { body: { ...(!rotate && present), ...values } });
       if (!rotate) return true;
       await vault.expect('POST', rotate, { seconds: 60 }).catch(({ message }: Error) => {
-        throw new Error(`the secret was written, but not rotated: ${message}. Run: vault write -f ${rotate}`);
+        throw new UserError(`the secret was written, but not rotated: ${message}. Run: vault write -f ${rotate}`);
       });
       return true;
     },
@@ -171,10 +172,10 @@ const shape = z.record(z.string(), z.record(z.string(), z.string()));
 /**
  * Reads answers from JSON. Answers for secrets that have values already are ignored.
  *
- * @throws Error if an answer does not have exactly the fields that are asked for. The message contains no values.
+ * @throws UserError if an answer does not have exactly the fields that are asked for. The message contains no values.
  */
 export function parseAnswers(json: string, seedables: readonly Seedable[], waiting: readonly Waiting[]): Answers {
-  const refuse = (mistake: string) => new Error(`Standard input: ${mistake} Nothing was written.`);
+  const refuse = (mistake: string) => new UserError(`Standard input: ${mistake} Nothing was written.`);
   let answers: z.infer<typeof shape>;
   try {
     answers = shape.parse(JSON.parse(json));

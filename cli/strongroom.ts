@@ -1,5 +1,6 @@
 import { Command, CommanderError } from 'commander';
-import { version } from '../package.json';
+import { libraryVersion } from '../config/library';
+import { UserError } from '../constructs/user-error';
 import { runProgram } from '../synth/run-program';
 import { VaultRefusal } from './clients/vault';
 import { command, dryRun, environment, json, keys, strict } from './command';
@@ -12,7 +13,7 @@ import { sentenceFor } from './usage-error';
 export function commandLine(): Command {
   const program = new Command('strongroom')
     .description('deploy and operate HashiCorp Vault on Amazon EKS')
-    .version(version)
+    .version(libraryVersion)
     .exitOverride()
     // Commander wraps no column that is narrower than 40 characters by default.
     .configureHelp({ minWidthToWrap: 20 })
@@ -95,7 +96,7 @@ export function commandLine(): Command {
       '[scan...]',
       'terraform, trivy, checkov, kubeconform, gator, pods, images, shellcheck or workflows (default: all of them)',
     )
-    .action(async (names) => (await import('../scans/scan')).scan(names));
+    .action(async (names) => (await import('./scan')).scan(names));
 
   command(
     program,
@@ -247,7 +248,7 @@ export function commandLine(): Command {
   command(program, 'up', 'deploy an environment into a region of AWS on this machine, and open a shell there', 'up')
     .argument('[environment]', 'name of the environment', 'local')
     .argument('[command...]', 'command to run instead of a shell, after --')
-    .action(async (name, rest) => (await import('../local/up')).up(name, rest));
+    .action(async (name, rest) => (await import('../region/up')).up(name, rest));
   return program;
 }
 
@@ -260,10 +261,10 @@ async function parse(args: readonly string[]): Promise<void> {
   try {
     await commandLine().parseAsync(args, { from: 'user' });
   } catch (error) {
-    if (error instanceof VaultRefusal) throw new Error(`Vault refuses ${error.message}`);
+    if (error instanceof VaultRefusal) throw new UserError(`Vault refuses ${error.message}`);
     if (!(error instanceof CommanderError)) throw error;
     // Commander has already printed the help or the version.
     process.exitCode = error.exitCode;
-    if (error.code !== 'commander.help' && error.exitCode !== 0) throw new Error(sentenceFor(error));
+    if (error.code !== 'commander.help' && error.exitCode !== 0) throw new UserError(sentenceFor(error));
   }
 }

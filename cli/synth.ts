@@ -1,14 +1,16 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AccessSummary, accessSummary } from '../access/report';
-import { loadEnvironments } from '../environments';
-import type { Environment } from '../environments/environment';
-import { placeholdersIn } from '../environments/placeholders';
-import { supportWarning } from '../environments/versions';
-import { type CheckResult, checkStacks, findingText, type PlacedFinding } from '../guardrails/check';
-import { checkovConfig, type Waiver, waivers } from '../guardrails/waivers';
+import { type AccessSummary, accessSummary } from '../checks/access/report';
+import { type CheckResult, checkStacks, findingText, type PlacedFinding, waiversOf } from '../checks/guardrails/check';
+import { checkovConfig } from '../checks/guardrails/waivers';
+import type { Environment } from '../config/environment';
+import { placeholdersIn } from '../config/placeholders';
+import { supportWarning } from '../config/versions';
+import type { Waiver } from '../config/waiver';
+import { inProject, loadProject } from '../synth/load-project';
 import { manifestsOf, writeManifests } from '../synth/manifests';
-import { environmentNamed, type Synthesis, synthesize } from '../synth/synthesize';
+import { environmentNamed, synthesize } from '../synth/synthesize';
+import type { Synthesis } from '../synth/synthesize-app';
 import { waves } from '../synth/waves';
 import { monthlyCost } from './monthly-cost';
 import { colour, counted, paragraph, table } from './output';
@@ -22,7 +24,7 @@ interface SynthOptions {
 /** Writes the stacks of all environments. If a guardrail has a finding, writes nothing and exits with 2. */
 export function synth({ env, json }: SynthOptions): void {
   // An unknown name is refused before the synthesis, which takes seconds.
-  if (env !== undefined) environmentNamed(loadEnvironments(), env);
+  if (env !== undefined) environmentNamed(loadProject().environments, env);
   const synthesis = synthesize();
   const { environments, outdir, write } = synthesis;
   const wanted = environments.filter(({ name }) => name === (env ?? name));
@@ -40,16 +42,16 @@ export function synth({ env, json }: SynthOptions): void {
     return;
   }
   for (const report of reports) console.log(`${environmentLines(report).join('\n')}\n`);
-  const checkov = waivers.filter(({ rule }) => rule.startsWith('CKV'));
+  const checkov = waiversOf(loadProject()).filter(({ rule }) => rule.startsWith('CKV'));
   if (checkov.length > 0) console.log(`${checkov.flatMap(waiverLines).join('\n')}\n`);
   for (const { rule, at } of result.unused) {
-    console.log(colour.yellow(`The waiver of ${rule} at '${at}' is not needed. Delete it from guardrails/waivers.ts.`));
+    console.log(colour.yellow(`The waiver of ${rule} at '${at}' is not needed. Delete it from strongroom.config.ts.`));
   }
   console.log(totalOf(reports, result.findings));
   console.log(
     accepted
       ? `Terraform reads ${join(outdir, 'stacks', '<stack>', 'cdk.tf.json')}\nin the order of ${join(outdir, 'manifest.json')}`
-      : `Nothing was written to ${outdir}\nFix the findings, or waive them in guardrails/waivers.ts.`,
+      : `Nothing was written to ${outdir}\nFix the findings, or waive them in strongroom.config.ts.`,
   );
 }
 
@@ -90,7 +92,7 @@ function reportOf(
   { findings, waived }: CheckResult,
 ): EnvironmentReport {
   const { name, account, region, cluster } = environment;
-  const examples = placeholdersIn(environment).length;
+  const examples = placeholdersIn(environment, loadProject().organization).length;
   const own = stacks.filter(({ environment }) => environment.name === name);
   const names = new Set(own.map((stack) => stack.name));
   const ownFindings = findings.filter(({ stack }) => names.has(stack));
@@ -177,6 +179,6 @@ function totalOf(reports: readonly EnvironmentReport[], findings: readonly Place
 
 /** Checkov reads the same waivers as the guardrails, from a committed file. */
 function writeCheckovConfig(): void {
-  const [file, text] = ['.checkov.yaml', checkovConfig(waivers)];
+  const [file, text] = [inProject('.checkov.yaml'), checkovConfig(waiversOf(loadProject()))];
   if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
 }

@@ -3,6 +3,8 @@ import { Construct, type IConstruct } from 'constructs';
 import { z } from 'zod';
 import { mistakesIn, shown } from './explain';
 import { text } from './formats';
+import { requireOneCopy } from './one-copy';
+import { UserError } from './user-error';
 
 /** Schemas for all props. If one is missing, the program does not compile. */
 export type PropSchemas<Props> = { readonly [Name in keyof Props]-?: z.ZodType<Props[Name]> };
@@ -11,15 +13,16 @@ export type PropSchemas<Props> = { readonly [Name in keyof Props]-?: z.ZodType<P
  * Refuses props that AWS, Kubernetes or Vault would refuse at apply. Call it first in a constructor: the program runs without type
  * checks, so props may be anything.
  *
- * @throws Error with a line for each mistake: construct path, prop, value, what is allowed.
+ * @throws UserError with a line for each mistake: construct path, prop, value, what is allowed.
  */
 export function checkProps(construct: IConstruct, schema: z.ZodType, props: unknown): void {
+  requireOneCopy(construct.node.root);
   refuse(construct, mistakesIn(schema, props));
 }
 
-/** @throws Error with a line for each mistake, if there is one. */
+/** @throws UserError with a line for each mistake, if there is one. */
 export function refuse(construct: IConstruct, mistakes: readonly string[]): void {
-  if (mistakes.length > 0) throw new Error(mistakes.map((one) => `${construct.node.path}: ${one}`).join('\n'));
+  if (mistakes.length > 0) throw new UserError(mistakes.map((one) => `${construct.node.path}: ${one}`).join('\n'));
 }
 
 /** A prop that takes an object of this program, such as a construct. @param what With its article: `a Cluster`. */
@@ -35,9 +38,10 @@ export const constructId = text(/^[\w-]+$/, 'a construct ID. Use letters, digits
  * @param argument Argument or prop with the ID.
  */
 export function newId(scope: IConstruct, id: string, schema: z.ZodType = constructId, argument = 'id'): string {
-  if (!Construct.isConstruct(scope)) throw new Error(`${shown(id)}: scope: Give a construct, not ${shown(scope)}.`);
+  if (!Construct.isConstruct(scope)) throw new UserError(`${shown(id)}: scope: Give a construct, not ${shown(scope)}.`);
+  requireOneCopy(scope.node.root);
   const problem = mistakesIn(schema, id)[0] ?? whyNotNew(scope, id, argument);
-  if (problem) throw new Error(`${scope.node.path}: ${argument}: ${problem}`);
+  if (problem) throw new UserError(`${scope.node.path}: ${argument}: ${problem}`);
   return id;
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { rootCertificates } from 'node:tls';
-import type { EnvironmentInput } from './environment';
+import type { EnvironmentInput } from 'strongroom';
 
 /** Authority that signs the certificates of the databases. A region on one machine has its own, and names its file. */
 const { STRONGROOM_REGION_CA: file } = process.env;

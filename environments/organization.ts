@@ -1,4 +1,6 @@
-/** What all environments share. In a fork, change this file first, then the accounts of the environments. */
+import type { OrganizationInput } from 'strongroom';
+
+/** What all environments share. */
 export const organization = {
   /** Value of the tag `owner`. */
   owner: 'platform-team',
@@ -25,4 +27,4 @@ export const organization = {
   },
   /** Public addresses that Vault may call by HTTPS: IAM, S3, identity providers, Azure. They are not fixed; those of your firewall may be. */
   outboundCidrs: ['0.0.0.0/0'],
-};
+} satisfies OrganizationInput;

@@ -1,4 +1,4 @@
-import type { EnvironmentInput } from './environment';
+import type { EnvironmentInput } from 'strongroom';
 
 const withDatabase = { applications: true, connects: { 5432: ['10.0.0.0/16'] } };
 

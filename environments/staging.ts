@@ -1,4 +1,4 @@
-import type { EnvironmentInput } from './environment';
+import type { EnvironmentInput } from 'strongroom';
 
 export const staging = {
   name: 'staging',

@@ -1,8 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { PkiIntermediate } from '../constructs/vault/engines/pki-intermediate';
-import { PkiRoot } from '../constructs/vault/engines/pki-root';
-import { Workload } from '../constructs/vault/workload';
+import { Duration, PkiIntermediate, PkiRoot, Workload } from 'strongroom';
 
 /** ACME: a web server such as Caddy gets its certificates from Vault, as it would from Let's Encrypt. */
 export class AcmeCertificates extends Construct {

@@ -1,9 +1,5 @@
 import { Construct } from 'constructs';
-import { Deployment } from '../constructs/delivery/deployment';
-import { SecretStore } from '../constructs/delivery/external-secrets';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked } from '../constructs/vault/engines/kv-field';
-import { Workload } from '../constructs/vault/workload';
+import { asked, Deployment, KvEngine, SecretStore, Workload } from 'strongroom';
 
 /** Parcels, deployed by Argo CD. */
 export class ParcelsInGit extends Construct {

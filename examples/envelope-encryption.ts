@@ -1,7 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { TransitEngine } from '../constructs/vault/engines/transit-engine';
-import { Workload } from '../constructs/vault/workload';
+import { Duration, TransitEngine, Workload } from 'strongroom';
 
 /** Envelope encryption: a scanner encrypts large files itself, each with a new data key that only Vault can decrypt. */
 export class EnvelopeEncryption extends Construct {

@@ -1,7 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { TransitEngine } from '../constructs/vault/engines/transit-engine';
-import { Workload } from '../constructs/vault/workload';
+import { Duration, TransitEngine, Workload } from 'strongroom';
 
 /** Webhooks with an HMAC: one service signs them, another verifies them, and neither has the key. */
 export class HmacWebhooks extends Construct {

@@ -1,10 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { DatabaseEngine } from '../constructs/vault/engines/database-engine';
-import { MysqlConnection } from '../constructs/vault/engines/database-mysql';
-import { mysql } from '../constructs/vault/engines/databases/mysql-statements';
-import { SecretSource } from '../constructs/vault/secret-source';
-import { Workload } from '../constructs/vault/workload';
+import { DatabaseEngine, Duration, MysqlConnection, mysql, SecretSource, Workload } from 'strongroom';
 
 /** MySQL: each pod of the accounting service gets its own user, which Vault deletes after an hour. */
 export class Mysql extends Construct {

@@ -1,8 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { PkiExternalRoot } from '../constructs/vault/engines/pki-external-root';
-import { PkiIntermediate } from '../constructs/vault/engines/pki-intermediate';
-import { Workload } from '../constructs/vault/workload';
+import { Duration, PkiExternalRoot, PkiIntermediate, Workload } from 'strongroom';
 
 /** Certificate of the root. Its private key is on a machine without a network. */
 const certificate = `-----BEGIN CERTIFICATE-----

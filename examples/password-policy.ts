@@ -1,10 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { DatabaseEngine } from '../constructs/vault/engines/database-engine';
-import { PostgresConnection } from '../constructs/vault/engines/database-postgres';
-import { PasswordPolicy } from '../constructs/vault/password-policy';
-import { SecretSource } from '../constructs/vault/secret-source';
-import { Workload } from '../constructs/vault/workload';
+import { DatabaseEngine, Duration, PasswordPolicy, PostgresConnection, SecretSource, Workload } from 'strongroom';
 
 /** A password policy: an old program accepts passwords of letters and digits only, and Vault rotates them each month. */
 export class PasswordRules extends Construct {

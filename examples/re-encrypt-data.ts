@@ -1,7 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { TransitEngine } from '../constructs/vault/engines/transit-engine';
-import { Workload } from '../constructs/vault/workload';
+import { Duration, TransitEngine, Workload } from 'strongroom';
 
 /**
  * Re-encryption after a key rotation: a job replaces old ciphertexts with new ones, and never sees the data. Set `minDecryptionVersion` when

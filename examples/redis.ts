@@ -1,11 +1,13 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { DatabaseEngine } from '../constructs/vault/engines/database-engine';
-import { RedisConnection } from '../constructs/vault/engines/database-redis';
-import { ThrowAwayPassword } from '../constructs/vault/engines/database-throw-away-password';
-import { redis } from '../constructs/vault/engines/databases/redis-statements';
-import { Workload } from '../constructs/vault/workload';
-import type { TenantProps } from '../tenants/tenant';
+import {
+  DatabaseEngine,
+  Duration,
+  RedisConnection,
+  redis,
+  type TenantProps,
+  ThrowAwayPassword,
+  Workload,
+} from 'strongroom';
 
 /** Redis: each pod of the web shop gets its own user, which can only access keys that begin with `cart:`. */
 export class Redis extends Construct {

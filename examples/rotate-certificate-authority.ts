@@ -1,8 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { PkiIntermediate } from '../constructs/vault/engines/pki-intermediate';
-import { PkiRoot } from '../constructs/vault/engines/pki-root';
-import { Workload } from '../constructs/vault/workload';
+import { Duration, PkiIntermediate, PkiRoot, Workload } from 'strongroom';
 
 /** The rotation of a certificate authority: the new one signs certificates, and the old one only revokes its own. */
 export class RotatedAuthority extends Construct {

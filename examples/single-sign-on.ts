@@ -1,9 +1,5 @@
 import { Construct } from 'constructs';
-import { OidcAuth } from '../constructs/vault/auth/oidc-auth';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked } from '../constructs/vault/engines/kv-field';
-import { PersonaGroup } from '../constructs/vault/identity/persona-group';
-import { Principal } from '../constructs/vault/principal';
+import { asked, KvEngine, OidcAuth, PersonaGroup, Principal } from 'strongroom';
 
 /** Single sign-on with an identity provider of your own, which lists the groups of a person in the claim `roles`. */
 export class SingleSignOn extends Construct {

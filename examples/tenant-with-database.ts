@@ -1,15 +1,17 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { DatabaseEngine } from '../constructs/vault/engines/database-engine';
-import { PostgresConnection } from '../constructs/vault/engines/database-postgres';
-import { postgres } from '../constructs/vault/engines/databases/postgres-statements';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked } from '../constructs/vault/engines/kv-field';
-import { GroupPolicy } from '../constructs/vault/identity/group-policy';
-import { Principal } from '../constructs/vault/principal';
-import { SecretSource } from '../constructs/vault/secret-source';
-import { Workload } from '../constructs/vault/workload';
-import type { TenantProps } from '../tenants/tenant';
+import {
+  asked,
+  DatabaseEngine,
+  Duration,
+  GroupPolicy,
+  KvEngine,
+  PostgresConnection,
+  Principal,
+  postgres,
+  SecretSource,
+  type TenantProps,
+  Workload,
+} from 'strongroom';
 
 /** Parcels: a tracker that reads the API key of its carriers, and stores its data in PostgreSQL. */
 export class Parcels extends Construct {

@@ -1,7 +1,5 @@
 import { Construct } from 'constructs';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked } from '../constructs/vault/engines/kv-field';
-import { Workload } from '../constructs/vault/workload';
+import { asked, KvEngine, Workload } from 'strongroom';
 
 /** Parcels: a tracker that uses the API key of its carriers. */
 export class Parcels extends Construct {

@@ -1,8 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { PkiIntermediate } from '../constructs/vault/engines/pki-intermediate';
-import { PkiRoot } from '../constructs/vault/engines/pki-root';
-import { Workload } from '../constructs/vault/workload';
+import { Duration, PkiIntermediate, PkiRoot, Workload } from 'strongroom';
 
 /** Certificates for mutual TLS: Vault Agent gets a key and a certificate for its pod, and renews them each day. */
 export class TlsCertificates extends Construct {

@@ -1,8 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../constructs/vault/duration';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked } from '../constructs/vault/engines/kv-field';
-import { Workload } from '../constructs/vault/workload';
+import { asked, Duration, KvEngine, Workload } from 'strongroom';
 
 /** A secret that a job writes and cannot read: it stores the API key that a carrier sends each month. */
 export class WriteOnlySecret extends Construct {

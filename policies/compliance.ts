@@ -4,7 +4,7 @@ import type { Principal } from '../constructs/vault/principal';
 import { inAuthMethods, inEngines } from './mounts';
 import { principalWith } from './path-rules';
 
-/** The daily compliance job. It reads what compliance/checks.ts compares, and no secret values. */
+/** The daily compliance job. It reads what checks/compliance/checks.ts compares, and no secret values. */
 export function compliance(scope: Construct): Principal {
   return principalWith(scope, complianceJobName, {
     'sys/audit': ['read', 'sudo'],

@@ -1,9 +1,10 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
+import { imageRepositories } from '../config/versions';
+import { imageOf } from '../config/versions-of';
 import { Admission } from '../constructs/platform/admission';
 import type { Enforcement } from '../constructs/platform/admission-rules';
-import { type Image, imageName, locateImage } from '../constructs/platform/image';
-import type { Environment } from '../environments/environment';
-import { charts, images, kubernetes } from '../environments/versions';
+import { locateImage } from '../constructs/platform/image';
 import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
 import { chartFor, kubernetesProviders } from './kubernetes-providers';
@@ -15,8 +16,8 @@ export class AdmissionStack extends EnvironmentStack {
     awsProvider(this, environment);
     kubernetesProviders(this, environment);
     new Admission(this, 'admission', {
-      chart: chartFor(environment, charts.gatekeeper),
-      kubectlImage: imageName(locateImage(images.kubectl, environment.images)),
+      chart: chartFor(environment, 'gatekeeper'),
+      kubectlImage: imageOf(environment, 'kubectl'),
       enforcement,
       allowedImages: allowedImages(environment),
       nodeAgentNamespaces: environment.cluster.nodeAgentNamespaces,
@@ -25,14 +26,8 @@ export class AdmissionStack extends EnvironmentStack {
 }
 
 /** Folders of registries with the images of the platform and of applications, as `docker.io/hashicorp/*`. */
-export function allowedImages({ admission, cluster, images: source }: Environment): readonly string[] {
-  const ofCharts = Object.values(charts).flatMap((chart): Image[] =>
-    Object.values('images' in chart ? chart.images : {}),
-  );
-  const { autoscaler } = kubernetes[cluster.kubernetesVersion];
-  const names = [...Object.values(images), ...ofCharts, autoscaler].map(
-    (image) => locateImage(image, source).repository,
-  );
+export function allowedImages({ admission, images: source }: Environment): readonly string[] {
+  const names = imageRepositories.map((repository) => locateImage({ repository, tag: '' }, source).repository);
   const ofPlatform = [...new Set(names.map((name) => name.replace(/[^/]+$/, '*')))].sort();
   return [...ofPlatform, ...admission.registries.map((one) => `${one}/*`)];
 }

@@ -1,6 +1,6 @@
 import { AwsProvider } from '@cdktf/provider-aws/lib/provider';
 import type { TerraformStack } from 'cdktf';
-import type { Environment } from '../environments/environment';
+import type { Environment } from '../config/environment';
 
 /**
  * The AWS provider of an environment. It refuses to work in any other account, and tags everything that it creates.

@@ -1,9 +1,9 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { CiRoles } from '../constructs/ci/ci-roles';
 import { PlanBucket } from '../constructs/ci/plan-bucket';
 import { RoleBoundary } from '../constructs/ci/role-boundary';
 import { StateBucket } from '../constructs/state/state-bucket';
-import type { Environment } from '../environments/environment';
 import { awsProvider } from './aws-provider';
 import { applyWorkflow, ciRoleNames, roleBoundary } from './ci';
 import { EnvironmentStack } from './environment-stack';

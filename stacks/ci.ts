@@ -1,7 +1,7 @@
 import { IamRole } from '@cdktf/provider-aws/lib/iam-role';
 import type { IConstruct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { boundaryArn } from '../constructs/ci/role-boundary';
-import type { Environment } from '../environments/environment';
 import { nameOf } from './names';
 
 export function ciRoleNames(environment: Environment): Readonly<Record<'plan' | 'save' | 'apply', string>> {

@@ -1,5 +1,7 @@
 import { EksAccessEntry } from '@cdktf/provider-aws/lib/eks-access-entry';
 import { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
+import { versionsOf } from '../config/versions-of';
 import { NodeAddOns, PodAddOns } from '../constructs/cluster/add-ons';
 import { Cluster } from '../constructs/cluster/cluster';
 import { NodeGroup } from '../constructs/cluster/node-group';
@@ -7,8 +9,6 @@ import { NodeRole } from '../constructs/cluster/node-role';
 import { VolumeKey } from '../constructs/cluster/volume-key';
 import type { OidcProvider } from '../constructs/cluster/workload-identity';
 import { isWithin } from '../constructs/network/cidr';
-import type { Environment } from '../environments/environment';
-import { kubernetes } from '../environments/versions';
 import { awsProvider } from './aws-provider';
 import { ciRoleArns, planGroup } from './ci';
 import { EnvironmentStack } from './environment-stack';
@@ -34,7 +34,7 @@ export class ClusterStack extends EnvironmentStack {
     const { account: accountId, region, network, vault, tags } = environment;
     const { kubernetesVersion, serviceCidr, publicAccessCidrs, nodeGroups } = environment.cluster;
     const name = nameOf(environment);
-    const { addOns: versions, nodeImage } = kubernetes[kubernetesVersion];
+    const { addOns: versions, nodeImage } = versionsOf(environment).kubernetes;
     const ci = ciRoleArns(environment);
     const adminRoleArns = [...new Set([...environment.cluster.adminRoleArns, ...ci.apply])];
 

@@ -1,25 +1,15 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { GithubTeam } from '@cdktf/provider-vault/lib/github-team';
 import type { JwtAuthBackendRole } from '@cdktf/provider-vault/lib/jwt-auth-backend-role';
-import { transformFileSync } from '@swc/core';
 import { TerraformResource } from 'cdktf';
 import type { IConstruct } from 'constructs';
-import { type Declared, fingerprint, type Role } from '../compliance/declared';
+import { bundle } from '../config/library';
+import { type Declared, fingerprint, type Role } from '../constructs/compliance/declared';
 import { AuthMethod } from '../constructs/vault/auth/auth-method';
 import { KvSecret } from '../constructs/vault/engines/kv-secret';
 import { Principal } from '../constructs/vault/principal';
 
-const folder = join(__dirname, '../compliance');
-const options = { swcrc: false, module: { type: 'commonjs' }, jsc: { target: 'es2022' } } as const;
-const program = Object.fromEntries(
-  readdirSync(folder)
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => [file.replace(/ts$/, 'js'), transformFileSync(join(folder, file), options).code]),
-);
-
 /**
- * Files of the compliance job: the folder compliance/ as JavaScript, and what it expects in Vault.
+ * Files of the compliance job: its program, and what it expects in Vault.
  *
  * @param insideVault All constructs of the stack `vault` and of the tenants.
  */
@@ -48,7 +38,7 @@ export function complianceFiles(environment: string, insideVault: readonly ICons
     }
   }
   const declared: Declared = { environment, policies, logins, rotationDays };
-  return { ...program, 'expected.json': JSON.stringify(declared) };
+  return { 'job.js': bundle('compliance-job.js'), 'expected.json': JSON.stringify(declared) };
 }
 
 /** The roles of all auth methods have the same arguments for tokens. For AWS, the name is in `role`. */

@@ -1,4 +1,5 @@
 import type { IConstruct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { csiDriver } from '../constructs/delivery/csi';
 import { Delivery } from '../constructs/delivery/delivery';
 import { Deployment } from '../constructs/delivery/deployment';
@@ -8,8 +9,8 @@ import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-opera
 import { WorkloadRole } from '../constructs/delivery/workload-role';
 import { argoCd } from '../constructs/platform/argo-cd';
 import { refuse } from '../constructs/props';
+import { UserError } from '../constructs/user-error';
 import type { Workload } from '../constructs/vault/workload';
-import type { Environment } from '../environments/environment';
 import { isKnownNamespace, unknownNamespace } from './object-owners';
 import { checkPods } from './refused-pods';
 
@@ -30,7 +31,7 @@ const podIdentityAgent = '169.254.170.23/32';
  * What the deliveries of tenants need from the platform. An environment has only the operators that it uses.
  *
  * @param ofTenants All constructs of its tenants.
- * @throws Error for a workload in a namespace that the environment does not have, and for pods that could not start there.
+ * @throws UserError for a workload in a namespace that the environment does not have, and for pods that could not start there.
  */
 export function needsOfDeliveries(given: Environment, ofTenants: readonly IConstruct[]) {
   // Without Argo CD, its applications do not exist.
@@ -41,7 +42,7 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
   const namespaces = { ...given.namespaces };
   for (const one of inPods) {
     const { namespace } = one.workload;
-    if (!Object.hasOwn(namespaces, namespace)) throw new Error(unknownNamespace(one, namespace, given.name));
+    if (!Object.hasOwn(namespaces, namespace)) throw new UserError(unknownNamespace(one, namespace, given.name));
     if (one instanceof Delivery && one.by instanceof SecretStore && !exists(one.by.login)) {
       refuse(one, [
         `by: Argo CD would create the store '${one.by.name}'. Add gitops to environments/${given.name}.ts, or use another store.`,
@@ -60,7 +61,7 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
   const stores = ofTenants.filter((one) => one instanceof SecretStore).filter(({ login }) => exists(login));
   for (const store of stores) {
     const { namespace } = store.login;
-    if (!isKnownNamespace(namespace, given)) throw new Error(unknownNamespace(store, namespace, given.name));
+    if (!isKnownNamespace(namespace, given)) throw new UserError(unknownNamespace(store, namespace, given.name));
   }
   checkPods(
     given,

@@ -1,7 +1,7 @@
 import { Aspects, S3Backend, TerraformResource, TerraformStack } from 'cdktf';
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { applyConstructDependencies } from '../constructs/terraform/construct-dependencies';
-import type { Environment } from '../environments/environment';
 import { addBoundary } from './ci';
 import { stateBucket, stateKey, stateKeyAlias } from './names';
 

@@ -1,16 +1,18 @@
 import type { App } from 'cdktf';
 import type { IConstruct } from 'constructs';
+import type { Environment } from '../config/environment';
+import type { Project } from '../config/project';
 import { ArgoApplication } from '../constructs/delivery/argo-application';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
+import { UserError } from '../constructs/user-error';
 import { AwsEngine } from '../constructs/vault/engines/aws-engine';
 import { DatabaseConnection } from '../constructs/vault/engines/database-connection';
-import type { Environment } from '../environments/environment';
-import { tenants } from '../tenants';
 import { AdmissionStack } from './admission-stack';
 import { BootstrapStack } from './bootstrap-stack';
 import { ClusterStack } from './cluster-stack';
 import { needsOfDeliveries } from './deliveries';
+import { extensionOf } from './extension';
 import { GitopsStack } from './gitops-stack';
 import { MonitoringStack } from './monitoring-stack';
 import { autoscaledGroups } from './names';
@@ -29,13 +31,17 @@ import { VaultStack } from './vault-stack';
 /**
  * Adds every stack of one environment to `app`. Their dependencies are the order of applies, which `cdktf.out/manifest.json` has.
  *
- * @throws Error for a delivery into a namespace that the environment does not have, and for a database that no tenant connects to.
+ * @throws UserError for a delivery into a namespace that the environment does not have, and for a database that no tenant connects to.
  */
-export function addStacks(app: App, given: Environment): void {
+export function addStacks(
+  app: App,
+  given: Environment,
+  { tenants, extend }: Pick<Project, 'tenants' | 'extend'>,
+): void {
   const network = new NetworkStack(app, given);
   const seal = new SealStack(app, given);
   const { cluster } = new ClusterStack(app, given, network);
-  const tenantStacks = given.tenants.map((name) => new TenantStack(app, given, name, tenants[name]));
+  const tenantStacks = given.tenants.map((name) => new TenantStack(app, given, name, tenants[name]!));
   const ofTenants = tenantStacks.flatMap((stack) => stack.node.findAll());
   const { environment, operators, stores } = needsOfDeliveries(given, ofTenants);
   const awsTenants = environment.tenants.filter((_, index) =>
@@ -79,13 +85,14 @@ export function addStacks(app: App, given: Environment): void {
     }).addDependency(platform);
   }
   checkDatabases(environment, ofTenants);
+  extend(extensionOf(app, environment, network.vpcId));
 }
 
 function checkDatabases({ name, databases }: Environment, ofTenants: readonly IConstruct[]): void {
   const connections = new Set(ofTenants.filter((one) => one instanceof DatabaseConnection).map(({ node }) => node.id));
   const unused = Object.keys(databases).filter((database) => !connections.has(database));
   if (unused.length === 0) return;
-  throw new Error(
+  throw new UserError(
     unused
       .map(
         (database) =>

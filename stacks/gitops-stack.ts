@@ -1,10 +1,9 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import type { ArgoApplication } from '../constructs/delivery/argo-application';
 import type { SecretStore } from '../constructs/delivery/external-secrets';
 import { ExternalSecretsOperator, externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { ArgoCd, argoCd } from '../constructs/platform/argo-cd';
-import type { Environment } from '../environments/environment';
-import { charts } from '../environments/versions';
 import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
 import { chartFor, kubernetesProviders } from './kubernetes-providers';
@@ -21,14 +20,14 @@ export class GitopsStack extends EnvironmentStack {
     awsProvider(this, environment);
     kubernetesProviders(this, environment);
     const operator = new ExternalSecretsOperator(this, externalSecrets, {
-      chart: chartFor(environment, charts.externalSecrets),
+      chart: chartFor(environment, 'externalSecrets'),
       logins: loginsOf(stores),
     });
     if (!environment.gitops) return;
     const { oidc } = environment.logins;
     const group = oidc?.groups['operator'];
     const argo = new ArgoCd(this, argoCd, {
-      chart: chartFor(environment, charts.argoCd),
+      chart: chartFor(environment, 'argoCd'),
       repository: environment.gitops.repository,
       path: `manifests/${environment.name}`,
       namespaces: [...new Set(applications.map(({ namespace }) => namespace))],

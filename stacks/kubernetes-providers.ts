@@ -2,8 +2,9 @@ import { DataAwsEksCluster } from '@cdktf/provider-aws/lib/data-aws-eks-cluster'
 import { HelmProvider } from '@cdktf/provider-helm/lib/provider';
 import { KubernetesProvider } from '@cdktf/provider-kubernetes/lib/provider';
 import { Fn, ref, TerraformElement, type TerraformStack, Token } from 'cdktf';
-import { type Chart, type LocatedChart, locateChart } from '../constructs/platform/chart';
-import type { Environment } from '../environments/environment';
+import type { Environment } from '../config/environment';
+import { type Versions, versionsOf } from '../config/versions-of';
+import { type LocatedChart, locateChart } from '../constructs/platform/chart';
 import { nameOf } from './names';
 
 /**
@@ -55,6 +56,11 @@ class ClusterLogin extends TerraformElement {
 }
 
 /** Locates a chart in the folder that STRONGROOM_CHARTS names, or else in the mirror of the environment, or else at its publisher. */
-export function chartFor({ charts, images }: Environment, chart: Chart): LocatedChart {
-  return locateChart(chart, { ...charts, images, folder: process.env['STRONGROOM_CHARTS'] || undefined });
+export function chartFor(environment: Environment, name: keyof Versions['charts']): LocatedChart {
+  const { charts, images } = environment;
+  return locateChart(versionsOf(environment).charts[name], {
+    ...charts,
+    images,
+    folder: process.env['STRONGROOM_CHARTS'] || undefined,
+  });
 }

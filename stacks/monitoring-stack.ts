@@ -1,4 +1,5 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { backupAlerts } from '../constructs/backup/alerts';
 import { autoscalerAlerts, clusterAlerts } from '../constructs/cluster/alerts';
 import { clusterDashboard } from '../constructs/cluster/dashboard';
@@ -33,8 +34,6 @@ import { serviceMonitor } from '../constructs/platform/kinds/service-monitor';
 import { runtimeAlerts } from '../constructs/runtime-security/alerts';
 import { runtimeDashboard } from '../constructs/runtime-security/dashboard';
 import { VaultMonitoring } from '../constructs/vault-server/vault-monitoring';
-import type { Environment } from '../environments/environment';
-import { charts } from '../environments/versions';
 import { awsProvider } from './aws-provider';
 import type { Operator } from './deliveries';
 import { EnvironmentStack } from './environment-stack';
@@ -69,8 +68,8 @@ export class MonitoringStack extends EnvironmentStack {
     awsProvider(this, environment);
     kubernetesProviders(this, environment);
     const prometheus = new PrometheusStack(this, 'prometheus', {
-      chart: chartFor(environment, charts.prometheus),
-      blackboxChart: chartFor(environment, charts.blackboxExporter),
+      chart: chartFor(environment, 'prometheus'),
+      blackboxChart: chartFor(environment, 'blackboxExporter'),
       namespace: platform.monitoringNamespace,
       storageClass: platform.storageClass,
       storageGiB: props.storageGiB,

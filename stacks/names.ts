@@ -1,4 +1,4 @@
-import type { Environment } from '../environments/environment';
+import type { Environment } from '../config/environment';
 
 /** Prefix of the AWS names of an environment. It is also the name of its cluster. */
 export function nameOf({ name }: Pick<Environment, 'name'>): string {

@@ -1,3 +1,5 @@
+import type { Environment } from '../config/environment';
+import { loadBalancer } from '../config/schema/namespaces';
 import { csiDriver } from '../constructs/delivery/csi';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { subnetOf } from '../constructs/network/cidr';
@@ -10,8 +12,6 @@ import { readinessGates } from '../constructs/platform/load-balancer-controller'
 import { publicLabel } from '../constructs/platform/public-ingress';
 import type { Connections, RestrictedNamespaceProps } from '../constructs/platform/restricted-namespace';
 import { clientLabel } from '../constructs/vault-server/network-policies';
-import type { Environment } from '../environments/environment';
-import { loadBalancer } from '../environments/schema/namespaces';
 import { type Operator, operatorPorts } from './deliveries';
 import { autoscaledGroups, platform } from './names';
 

@@ -1,8 +1,8 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { FlowLogs } from '../constructs/network/flow-logs';
 import { Network } from '../constructs/network/network';
 import { VpcEndpoints } from '../constructs/network/vpc-endpoints';
-import type { Environment } from '../environments/environment';
 import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
 import { nameOf } from './names';

@@ -1,11 +1,11 @@
 import { TerraformStack } from 'cdktf';
 import type { IConstruct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { ArgoApplication } from '../constructs/delivery/argo-application';
 import { SecretStore } from '../constructs/delivery/external-secrets';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { argoCd, managedKinds } from '../constructs/platform/argo-cd';
 import { ResourceSet } from '../constructs/platform/custom-resources';
-import type { Environment } from '../environments/environment';
 import { platform } from './names';
 
 /** Namespaces of the platform whose secrets one tenant delivers. */

@@ -1,12 +1,11 @@
 import type { Construct, IConstruct } from 'constructs';
+import type { Environment } from '../config/environment';
+import { imageOf } from '../config/versions-of';
 import { Velero } from '../constructs/backup/velero';
 import { Autoscaler } from '../constructs/cluster/autoscaler';
 import type { OidcProvider } from '../constructs/cluster/workload-identity';
 import { ComplianceJob } from '../constructs/compliance/compliance-job';
-import { imageName, locateImage } from '../constructs/platform/image';
 import { Falco } from '../constructs/runtime-security/falco';
-import type { Environment } from '../environments/environment';
-import { charts, images, kubernetes } from '../environments/versions';
 import { awsProvider } from './aws-provider';
 import { complianceFiles } from './compliance-files';
 import { EnvironmentStack } from './environment-stack';
@@ -38,8 +37,8 @@ export class OperationsStack extends EnvironmentStack {
     if (backup && backupKeyArn) {
       new Velero(this, 'velero', {
         ...common,
-        chart: chartFor(environment, charts.velero),
-        pluginImage: imageName(locateImage(images.veleroPlugin, environment.images)),
+        chart: chartFor(environment, 'velero'),
+        pluginImage: imageOf(environment, 'veleroPlugin'),
         namespace: platform.backupNamespace,
         // It has its own snapshots.
         excludedNamespaces: [platform.vaultNamespace],
@@ -52,13 +51,13 @@ export class OperationsStack extends EnvironmentStack {
     if (environment.compliance) {
       new ComplianceJob(this, 'compliance', {
         namespace: platform.vaultNamespace,
-        image: imageName(locateImage(images.node, environment.images)),
+        image: imageOf(environment, 'node'),
         files: complianceFiles(environment.name, insideVault),
       });
     }
     if (environment.runtimeSecurity) {
       new Falco(this, 'falco', {
-        chart: chartFor(environment, charts.falco),
+        chart: chartFor(environment, 'falco'),
         namespace: platform.falcoNamespace,
         vaultNamespace: platform.vaultNamespace,
         apiClients: platformPrograms,
@@ -66,10 +65,9 @@ export class OperationsStack extends EnvironmentStack {
     }
     const nodeGroups = autoscaledGroups(environment);
     if (nodeGroups.length > 0) {
-      const { autoscaler } = kubernetes[environment.cluster.kubernetesVersion];
       new Autoscaler(this, 'autoscaler', {
         ...common,
-        chart: chartFor(environment, { ...charts.autoscaler, images: { image: autoscaler } }),
+        chart: chartFor(environment, 'autoscaler'),
         namespace: platform.autoscalerNamespace,
         clusterName: nameOf(environment),
         nodeGroups,

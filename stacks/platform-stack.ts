@@ -1,5 +1,6 @@
 import { PriorityClassV1 } from '@cdktf/provider-kubernetes/lib/priority-class-v1';
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import type { OidcProvider } from '../constructs/cluster/workload-identity';
 import { CsiDriver, csiDriver } from '../constructs/delivery/csi';
 import { VaultSecretsOperator, vaultSecretsOperator } from '../constructs/delivery/vault-secrets-operator';
@@ -14,8 +15,7 @@ import { PublicIngress, staysPrivate } from '../constructs/platform/public-ingre
 import { releasePolicy } from '../constructs/platform/release-policy';
 import { RestrictedNamespace } from '../constructs/platform/restricted-namespace';
 import { tokenPolicy } from '../constructs/platform/token-policy';
-import type { Environment } from '../environments/environment';
-import { charts } from '../environments/versions';
+import { UserError } from '../constructs/user-error';
 import { awsProvider } from './aws-provider';
 import { planGroup } from './ci';
 import type { Operator } from './deliveries';
@@ -47,7 +47,9 @@ export class PlatformStack extends EnvironmentStack {
     const ownNamespaces = platformNamespaces(environment, operators);
     const taken = Object.keys(ownNamespaces).find((name) => Object.hasOwn(environment.namespaces, name));
     if (taken)
-      throw new Error(`${environment.name}: namespaces.${taken}: The platform has this namespace. Use another name.`);
+      throw new UserError(
+        `${environment.name}: namespaces.${taken}: The platform has this namespace. Use another name.`,
+      );
     const namespaces = new Map<string, RestrictedNamespace>();
     for (const [name, props] of [
       ...Object.entries(ownNamespaces),
@@ -83,7 +85,7 @@ export class PlatformStack extends EnvironmentStack {
     });
 
     const certManager = new CertManager(this, 'cert-manager', {
-      chart: chartFor(environment, charts.certManager),
+      chart: chartFor(environment, 'certManager'),
       namespace: 'cert-manager',
     });
     certManager.node.addDependency(namespaces.get('cert-manager')!);
@@ -91,15 +93,15 @@ export class PlatformStack extends EnvironmentStack {
     if (operators.includes(vaultSecretsOperator.namespace)) {
       const { name, namespace } = vaultSecretsOperator;
       const operator = new VaultSecretsOperator(this, name, {
-        chart: chartFor(environment, charts.vaultSecretsOperator),
+        chart: chartFor(environment, 'vaultSecretsOperator'),
       });
       operator.node.addDependency(namespaces.get(namespace)!, namespaces.get(platform.vaultNamespace)!);
     }
 
     if (operators.includes(csiDriver)) {
       const driver = new CsiDriver(this, csiDriver, {
-        chart: chartFor(environment, charts.csiDriver),
-        providerChart: chartFor(environment, charts.csiProvider),
+        chart: chartFor(environment, 'csiDriver'),
+        providerChart: chartFor(environment, 'csiProvider'),
       });
       driver.node.addDependency(namespaces.get(csiDriver)!, isolation);
     }
@@ -107,7 +109,7 @@ export class PlatformStack extends EnvironmentStack {
     const { ingress } = environment;
     if (!environment.vault.loadBalancer && !ingress) return;
     const controller = new LoadBalancerController(this, 'load-balancer-controller', {
-      chart: chartFor(environment, charts.loadBalancerController),
+      chart: chartFor(environment, 'loadBalancerController'),
       namespace: 'aws-load-balancer-controller',
       accountId: account,
       region,

@@ -1,7 +1,7 @@
+import type { Environment } from '../config/environment';
 import type { Deployment } from '../constructs/delivery/deployment';
 import { podsPerCore } from '../constructs/platform/restricted-namespace';
 import { refuse } from '../constructs/props';
-import type { Environment } from '../environments/environment';
 import { allowedImages } from './admission-stack';
 
 type Resources = Deployment['containers'][number]['resources'];

@@ -1,8 +1,8 @@
 import { DataAwsKmsKey } from '@cdktf/provider-aws/lib/data-aws-kms-key';
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { RecoveryShares, type RecoverySharesProps } from '../constructs/seal/recovery-shares';
 import { UnsealKey } from '../constructs/seal/unseal-key';
-import type { Environment } from '../environments/environment';
 import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
 import { ciRoles, recoveryKeyAlias, recoveryShareName, unsealKeyAlias } from './names';

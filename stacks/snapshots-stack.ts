@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { addLockedBucket } from '../constructs/snapshots/locked-bucket';
 import { SnapshotStore } from '../constructs/snapshots/snapshot-store';
-import type { Environment } from '../environments/environment';
 import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
 import { auditBucket, backupBucket, ciRoles, nameOf, snapshotBucket } from './names';

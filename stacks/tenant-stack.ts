@@ -1,13 +1,12 @@
 import { IamRole } from '@cdktf/provider-aws/lib/iam-role';
 import { Release } from '@cdktf/provider-helm/lib/release';
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
+import type { Tenant } from '../config/tenant';
+import { imageOf } from '../config/versions-of';
 import { ArgoApplication } from '../constructs/delivery/argo-application';
 import { receiverKeys } from '../constructs/monitoring/alert-routes';
-import { imageName, locateImage } from '../constructs/platform/image';
 import { Workload } from '../constructs/vault/workload';
-import type { Environment } from '../environments/environment';
-import { images } from '../environments/versions';
-import type { Tenant } from '../tenants/tenant';
 import { awsProvider } from './aws-provider';
 import { EnvironmentStack } from './environment-stack';
 import { helmProvider } from './kubernetes-providers';
@@ -33,7 +32,7 @@ export class TenantStack extends EnvironmentStack {
       issuers,
       applications: {
         namespaces: Object.keys(namespaces).filter((namespace) => namespaces[namespace]!.applications),
-        agentImage: imageName(locateImage(images.vault, environment.images)),
+        agentImage: imageOf(environment, 'vault'),
       },
       ...(monitoring && { alertReceivers: receiverKeys(monitoring.routes) }),
       ...(gitops && { repository: gitops.repository }),

@@ -1,6 +1,6 @@
 import { VaultProvider } from '@cdktf/provider-vault/lib/provider';
 import { type TerraformStack, TerraformVariable } from 'cdktf';
-import type { Environment } from '../environments/environment';
+import type { Environment } from '../config/environment';
 import { vaultAddressVariable } from './names';
 
 /**

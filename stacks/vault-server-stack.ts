@@ -1,4 +1,6 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
+import { imageOf, versionsOf } from '../config/versions-of';
 import type { OidcProvider } from '../constructs/cluster/workload-identity';
 import { csiDriver } from '../constructs/delivery/csi';
 import { subnetPlan } from '../constructs/network/subnet-plan';
@@ -11,8 +13,6 @@ import { ListenerCertificate } from '../constructs/vault-server/listener-certifi
 import { NetworkPolicies } from '../constructs/vault-server/network-policies';
 import { PublishedCa } from '../constructs/vault-server/published-ca';
 import { VaultServer } from '../constructs/vault-server/vault-server';
-import type { Environment } from '../environments/environment';
-import { charts, images } from '../environments/versions';
 import { awsProvider } from './aws-provider';
 import type { Operator } from './deliveries';
 import { EnvironmentStack } from './environment-stack';
@@ -43,8 +43,8 @@ export class VaultServerStack extends EnvironmentStack {
     kubernetesProviders(this, environment);
 
     const name = nameOf(environment);
-    const vaultImage = locateImage(images.vault, environment.images);
-    const awsImage = imageName(locateImage(images.awsCli, environment.images));
+    const vaultImage = locateImage(versionsOf(environment).images.vault, environment.images);
+    const awsImage = imageOf(environment, 'awsCli');
     const namespace = platform.vaultNamespace;
     const subnets = subnetPlan(network.cidr, network.availabilityZones);
     const intraCidrs = Object.values(subnets.intra);
@@ -71,7 +71,7 @@ export class VaultServerStack extends EnvironmentStack {
     new DisruptionBudget(this, 'disruption-budget', { namespace });
     new PublishedCa(this, 'published-ca', {
       namespace,
-      kubectlImage: imageName(locateImage(images.kubectl, environment.images)),
+      kubectlImage: imageOf(environment, 'kubectl'),
       clientNamespaces: [
         ...Object.keys(environment.namespaces),
         ...operators.filter((name) => name === csiDriver),
@@ -79,7 +79,7 @@ export class VaultServerStack extends EnvironmentStack {
       ],
     });
     const server = new VaultServer(this, 'server', {
-      chart: chartFor(environment, charts.vault),
+      chart: chartFor(environment, 'vault'),
       image: vaultImage,
       namespace,
       clusterName: name,

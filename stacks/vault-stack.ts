@@ -1,4 +1,5 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../config/environment';
 import { OperatorCache } from '../constructs/delivery/vault-secrets-operator';
 import { AuditDevices } from '../constructs/vault/audit-devices';
 import { AuditRequestHeaders } from '../constructs/vault/audit-request-headers';
@@ -17,7 +18,6 @@ import type { Principal } from '../constructs/vault/principal';
 import { RaftAutopilot } from '../constructs/vault/raft-autopilot';
 import { RateLimits } from '../constructs/vault/rate-limits';
 import { UiHeaders } from '../constructs/vault/ui-headers';
-import type { Environment } from '../environments/environment';
 import { breakGlass } from '../policies/break-glass';
 import { ciApply } from '../policies/ci-apply';
 import { ciPlan } from '../policies/ci-plan';

@@ -1,12 +1,13 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { UserError } from '../constructs/user-error';
+import { inProject } from './load-project';
 import type { SynthesizedStack } from './synthesized-stack';
 import { stacksIn } from './written-stacks';
 
-const root = join(__dirname, '..');
-const git = (...args: readonly string[]) => spawnSync('git', args, { cwd: root, encoding: 'utf8' });
+const git = (...args: readonly string[]) => spawnSync('git', args, { cwd: inProject(), encoding: 'utf8' });
 
 /** The branch that pull requests are merged into, if this clone has it. */
 export function defaultBranch(): string | undefined {
@@ -19,12 +20,12 @@ export function defaultBranch(): string | undefined {
  * Synthesizes the stacks of another branch or commit, as they were when this branch left it. It needs no credentials, and uses the
  * installed packages.
  *
- * @throws Error if there is no such commit, or if it cannot be synthesized.
+ * @throws UserError if there is no such commit, or if it cannot be synthesized.
  */
 export function stacksAt(ref: string): readonly SynthesizedStack[] {
   const commit = git('rev-parse', '--verify', '--quiet', '--end-of-options', `${ref}^{commit}`);
   if (commit.status !== 0) {
-    throw new Error(`There is no commit '${ref}' here. Fetch it first. In CI, check out with fetch-depth: 0.`);
+    throw new UserError(`There is no commit '${ref}' here. Fetch it first. In CI, check out with fetch-depth: 0.`);
   }
   // Changes that were made there since then are not changes of this branch. A shallow clone does not have the common commit.
   const common = git('merge-base', 'HEAD', commit.stdout.trim()).stdout.trim();
@@ -32,11 +33,9 @@ export function stacksAt(ref: string): readonly SynthesizedStack[] {
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-base-'));
   try {
     const { status, stderr } = git('archive', `--output=${join(folder, 'files.tar')}`, common || commit.stdout.trim());
-    if (status !== 0) throw new Error(`'${ref}' cannot be checked out: ${stderr.trim()}`);
+    if (status !== 0) throw new UserError(`'${ref}' cannot be checked out: ${stderr.trim()}`);
     execFileSync('tar', ['-xf', 'files.tar'], { cwd: folder });
-    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
-    // The loader must fit the installed packages.
-    copyFileSync(join(root, 'transpile.js'), join(folder, 'transpile.js'));
+    symlinkSync(resolve(inProject('node_modules')), join(folder, 'node_modules'));
     return synthesizeIn(folder, ref);
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -53,7 +52,7 @@ function synthesizeIn(checkout: string, ref: string): readonly SynthesizedStack[
     const reason = missing
       ? `it needs the package ${missing}. Remove packages in a later pull request.`
       : stderr.trim().split('\n')[0];
-    throw new Error(`'${ref}' cannot be synthesized, so there is nothing to compare with: ${reason}`);
+    throw new UserError(`'${ref}' cannot be synthesized, so there is nothing to compare with: ${reason}`);
   }
   return stacksIn(outdir);
 }

@@ -4,9 +4,10 @@ import { S3Bucket } from '@cdktf/provider-aws/lib/s3-bucket';
 import { S3BucketPolicy } from '@cdktf/provider-aws/lib/s3-bucket-policy';
 import { SecretsmanagerSecret } from '@cdktf/provider-aws/lib/secretsmanager-secret';
 import { type App, Aspects } from 'cdktf';
-import type { Environment } from '../environments/environment';
+import type { Environment } from '../config/environment';
 import { addStacks } from '../stacks/environment-stacks';
-import { type Synthesis, synthesizeApp } from './synthesize';
+import { inFolder, loadProject } from './load-project';
+import { type Synthesis, synthesizeApp } from './synthesize-app';
 
 interface Deletable extends Synthesis {
   /** Addresses of the resources that AWS or Terraform would not delete as they are. Apply them first. */
@@ -33,7 +34,8 @@ export function synthesizeDeletable(environment: Environment, outdir: string): D
     changed.add(`${node.terraformResourceType}.${node.friendlyUniqueId}`);
   };
   const add = (app: App) => {
-    addStacks(app, { ...environment, disposable: true });
+    const project = loadProject();
+    inFolder(project.root, () => addStacks(app, { ...environment, disposable: true }, project));
     for (const stack of app.node.children) Aspects.of(stack).add({ visit });
   };
   return { ...synthesizeApp([environment], add, outdir), changed };

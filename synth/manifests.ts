@@ -1,10 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { dump } from 'js-yaml';
+import type { Environment } from '../config/environment';
 import { argoCd, syncPolicy, thisCluster } from '../constructs/platform/argo-cd';
 import type { KubernetesObject } from '../constructs/platform/custom-resources';
 import { application } from '../constructs/platform/kinds/application';
-import type { Environment } from '../environments/environment';
+import { UserError } from '../constructs/user-error';
 import { type ArgoObjects, argoApplications } from './custom-resources';
 import type { SynthesizedStack } from './synthesized-stack';
 
@@ -18,7 +19,7 @@ const waves: Readonly<Record<string, number>> = { ServiceAccount: -2, SecretStor
  * Returns the files of `manifests/` by path: what Argo CD applies in each environment. Its root application reads the files in
  * `manifests/<environment>`. Each of them is an application, with its objects in the folder of the same name.
  *
- * @throws Error if two applications of an environment have the same name.
+ * @throws UserError if two applications of an environment have the same name.
  */
 export function manifestsOf(
   environments: readonly Environment[],
@@ -30,7 +31,7 @@ export function manifestsOf(
     for (const one of argoApplications(stacks.filter((stack) => stack.environment.name === environment))) {
       const folder = `manifests/${environment}/${one.argoApplication}`;
       if (files[`${folder}.yaml`]) {
-        throw new Error(`${environment} has two applications '${one.argoApplication}'. Rename one of them.`);
+        throw new UserError(`${environment} has two applications '${one.argoApplication}'. Rename one of them.`);
       }
       files[`${folder}.yaml`] = header + textOf(applicationOf(one, gitops.repository, folder));
       for (const object of one.resources) {

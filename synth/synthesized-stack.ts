@@ -1,16 +1,8 @@
-import type { Environment } from '../environments/environment';
+import type { Environment } from '../config/environment';
+import type { CheckedStack, SynthesizedElement } from '../config/guardrail';
 import { type Block, blocks, isBlock } from './terraform-json';
 
-/** A resource, data source, provider or other block, as Terraform will read it. */
-export interface SynthesizedElement {
-  /** Type of a resource or data source, for example `aws_kms_key`. Name of any other element. */
-  readonly type: string;
-  /** Terraform address, for example `aws_kms_key.unseal`. */
-  readonly address: string;
-  /** Construct path, for example `prod-seal/unseal-key/Resource`. Name of the stack if the element has no path. */
-  readonly path: string;
-  readonly config: Block;
-}
+export type { SynthesizedElement };
 
 /** Properties of a stack in the manifest. */
 export interface StackIdentity {
@@ -23,7 +15,7 @@ export interface StackIdentity {
 }
 
 /** A stack as Terraform reads it. It is parsed from Terraform JSON, so it includes overrides. */
-export class SynthesizedStack {
+export class SynthesizedStack implements CheckedStack {
   readonly name: string;
   readonly environment: StackIdentity['environment'];
   /** Name without the environment: `network`, `vault`, `tenant-kgc`. */

@@ -1,3 +1,5 @@
+import { UserError } from '../constructs/user-error';
+
 /** A stack with its dependencies. */
 export interface Dependent {
   readonly name: string;
@@ -27,7 +29,7 @@ export function waves<Stack extends Dependent>(
   while (left.length > 0) {
     const wave = left.filter(({ dependencies }) => dependencies.every((name) => done.has(name)));
     if (wave.length === 0) {
-      throw new Error(`${left.map(({ name }) => name).join(', ')} depend on each other, or on a missing stack.`);
+      throw new UserError(`${left.map(({ name }) => name).join(', ')} depend on each other, or on a missing stack.`);
     }
     for (const { name } of wave) done.add(name);
     result.push(wave);

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadEnvironments } from '../environments';
+import { UserError } from '../constructs/user-error';
+import { loadProject } from './load-project';
 import { SynthesizedStack } from './synthesized-stack';
 
 interface Manifest {
@@ -17,13 +18,13 @@ interface ManifestStack {
 /**
  * Reads the stacks that a synthesis has written.
  *
- * @throws Error if nothing was synthesized to this folder.
+ * @throws UserError if nothing was synthesized to this folder.
  */
 export function stacksIn(outdir: string): readonly SynthesizedStack[] {
   const file = join(outdir, 'manifest.json');
-  if (!existsSync(file)) throw new Error(`There is no ${file}. Synthesize the stacks first: npm start`);
+  if (!existsSync(file)) throw new UserError(`There is no ${file}. Synthesize the stacks first: npm start`);
   const { stacks }: Manifest = JSON.parse(readFileSync(file, 'utf8'));
-  const environments = loadEnvironments();
+  const environments = loadProject().environments;
   return Object.values(stacks).map(({ name, dependencies, workingDirectory, synthesizedStackPath }) => {
     // Names of environments have no hyphen.
     const [prefix = ''] = name.split('-');

@@ -1,21 +1,27 @@
 import { Construct } from 'constructs';
-import { Deployment } from '../constructs/delivery/deployment';
-import { SecretStore } from '../constructs/delivery/external-secrets';
-import { WorkloadRole } from '../constructs/delivery/workload-role';
-import { AwsAuth } from '../constructs/vault/auth/aws-auth';
-import { AwsLogin } from '../constructs/vault/auth/aws-login';
-import type { TokenLifetime } from '../constructs/vault/auth/token-lifetime';
-import { Duration } from '../constructs/vault/duration';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked, type KvFields, random, text } from '../constructs/vault/engines/kv-field';
-import type { KvSecret } from '../constructs/vault/engines/kv-secret';
-import { TransitEngine } from '../constructs/vault/engines/transit-engine';
-import type { TransitKeyProps } from '../constructs/vault/engines/transit-key';
-import { GroupPolicy } from '../constructs/vault/identity/group-policy';
-import { Principal } from '../constructs/vault/principal';
-import { Workload } from '../constructs/vault/workload';
+import {
+  AwsAuth,
+  AwsLogin,
+  asked,
+  type DatabaseAddress,
+  Deployment,
+  Duration,
+  GroupPolicy,
+  KvEngine,
+  type KvFields,
+  type KvSecret,
+  Principal,
+  random,
+  SecretStore,
+  type TenantProps,
+  type TokenLifetime,
+  TransitEngine,
+  type TransitKeyProps,
+  text,
+  Workload,
+  WorkloadRole,
+} from 'strongroom';
 import { EcommerceDatabases } from './ecommerce/databases';
-import type { DatabaseAddress, TenantProps } from './tenant';
 import { application, runsIn } from './tenant';
 
 const NAMESPACE = 'ecommerce';

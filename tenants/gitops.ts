@@ -1,15 +1,22 @@
 import { Construct } from 'constructs';
-import { addResources, type Source } from '../constructs/delivery/delivery';
-import { Deployment } from '../constructs/delivery/deployment';
-import { type PlatformSecret, platformSecret, SecretStore } from '../constructs/delivery/external-secrets';
-import { Duration } from '../constructs/vault/duration';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked, random } from '../constructs/vault/engines/kv-field';
-import { GroupPolicy } from '../constructs/vault/identity/group-policy';
-import { Principal } from '../constructs/vault/principal';
-import type { Stage } from '../constructs/vault/stage';
-import { Workload, type WorkloadProps } from '../constructs/vault/workload';
-import { application, type TenantProps } from './tenant';
+import {
+  asked,
+  Deployment,
+  Duration,
+  GroupPolicy,
+  KvEngine,
+  type PlatformSecret,
+  Principal,
+  platformSecret,
+  random,
+  SecretStore,
+  type Stage,
+  type TenantProps,
+  Workload,
+  type WorkloadProps,
+} from 'strongroom';
+import { addResources, type Source } from 'strongroom/constructs/delivery/delivery';
+import { application } from './tenant';
 
 /** Namespace of each stage's applications, their name in Argo CD, and the persona that writes their secrets. */
 const STAGES = {

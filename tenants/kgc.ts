@@ -1,17 +1,24 @@
 import { Construct } from 'constructs';
-import { Deployment } from '../constructs/delivery/deployment';
-import type { TokenLifetime } from '../constructs/vault/auth/token-lifetime';
-import { Duration } from '../constructs/vault/duration';
-import { DatabaseEngine } from '../constructs/vault/engines/database-engine';
-import { PostgresConnection } from '../constructs/vault/engines/database-postgres';
-import type { DatabaseStaticRole } from '../constructs/vault/engines/database-static-role';
-import { KvEngine } from '../constructs/vault/engines/kv-engine';
-import { asked, type KvField, random, text, writtenAt } from '../constructs/vault/engines/kv-field';
-import { GroupPolicy } from '../constructs/vault/identity/group-policy';
-import { Principal } from '../constructs/vault/principal';
-import { SecretSource } from '../constructs/vault/secret-source';
-import { Workload } from '../constructs/vault/workload';
-import type { DatabaseAddress, TenantProps } from './tenant';
+import {
+  asked,
+  type DatabaseAddress,
+  DatabaseEngine,
+  type DatabaseStaticRole,
+  Deployment,
+  Duration,
+  GroupPolicy,
+  KvEngine,
+  type KvField,
+  PostgresConnection,
+  Principal,
+  random,
+  SecretSource,
+  type TenantProps,
+  type TokenLifetime,
+  text,
+  Workload,
+  writtenAt,
+} from 'strongroom';
 import { application, runsIn } from './tenant';
 
 const MONTH = Duration.days(30);

@@ -1,5 +1,6 @@
-import { type CheckResult, checkStacks } from '../guardrails/check';
-import { type Synthesis, synthesize } from '../synth/synthesize';
+import { type CheckResult, checkStacks } from '../checks/guardrails/check';
+import { synthesize } from '../synth/synthesize';
+import type { Synthesis } from '../synth/synthesize-app';
 
 type All = Synthesis & CheckResult;
 

@@ -3,18 +3,18 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { App } from 'cdktf';
 import type { Command, CommanderError } from 'commander';
-import { changesBetween, pageOf } from '../access/markdown';
-import { accessReport } from '../access/report';
+import { changesBetween, pageOf } from '../checks/access/markdown';
+import { accessReport } from '../checks/access/report';
 import { commandLine } from '../cli/strongroom';
-import { loadEnvironments } from '../environments';
-import { placeholdersIn } from '../environments/placeholders';
+import { placeholdersIn } from '../config/placeholders';
+import type { Tenant } from '../config/tenant';
 import { prod } from '../environments/prod';
 import { staging } from '../environments/staging';
 import { Parcels } from '../examples/tenant';
 import { addStacks } from '../stacks/environment-stacks';
 import { TenantStack } from '../stacks/tenant-stack';
-import { synthesizeApp } from '../synth/synthesize';
-import type { Tenant } from '../tenants/tenant';
+import { synthesizeApp } from '../synth/synthesize-app';
+import { example, loadEnvironments } from './example/project';
 
 const root = join(__dirname, '..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
@@ -106,7 +106,7 @@ describe('the environment in docs/add-an-environment.md', () => {
 
   test('can be synthesized beside those of this repository, but not deployed before its example values are replaced', () => {
     const environment = loadEnvironments([staging, prod, qa]).at(-1)!;
-    const { stacks } = synthesizeApp([environment], (app) => addStacks(app, environment));
+    const { stacks } = synthesizeApp([environment], (app) => addStacks(app, environment, example));
     expect(stacks.map(({ part }) => part).filter((part) => part.startsWith('tenant'))).toEqual([]);
     expect(placeholdersIn(environment).map(({ place }) => place)).toEqual([
       'qa: account',
@@ -138,7 +138,7 @@ describe('a new tenant in prod', () => {
   const [environment] = loadEnvironments([prod]);
   const stacksWith = (Tenant?: Tenant) =>
     synthesizeApp([environment!], (app: App) => {
-      addStacks(app, environment!);
+      addStacks(app, environment!, example);
       if (Tenant) new TenantStack(app, environment!, 'parcels', Tenant);
     }).stacks;
 

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadEnvironments } from '../environments';
+import { checkStacks } from '../checks/guardrails/check';
+import type { Tenant } from '../config/tenant';
 import { prod } from '../environments/prod';
 import { AcmeCertificates } from '../examples/acme-certificates';
 import { ParcelsInGit } from '../examples/argo-cd';
@@ -17,12 +18,11 @@ import { Parcels } from '../examples/tenant';
 import { Parcels as ParcelsWithDatabase } from '../examples/tenant-with-database';
 import { TlsCertificates } from '../examples/tls-certificates';
 import { WriteOnlySecret } from '../examples/write-only-secret';
-import { checkStacks } from '../guardrails/check';
 import { TenantStack } from '../stacks/tenant-stack';
-import { synthesizeApp } from '../synth/synthesize';
+import { synthesizeApp } from '../synth/synthesize-app';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
-import type { Tenant } from '../tenants/tenant';
-import { shopRootPem } from './vault/engines/pki-certificates';
+import { shopRootPem } from './constructs/vault/engines/pki-certificates';
+import { loadEnvironments } from './example/project';
 
 const [environment] = loadEnvironments([
   { ...prod, databases: { 'parcels-carts': { host: 'redis.parcels.internal', ca: shopRootPem } } },

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { drills } from './drills/all';
 import { titlesIn } from './titles';
 
-const doc = readFileSync(join(__dirname, '../docs/requirements.md'), 'utf8');
+const doc = readFileSync(join(__dirname, 'requirements.md'), 'utf8');
 
 /** `kgc 1-20` and `SD-KV 01-16` in the list of ids, `EC-KV-1 to EC-KV-5` and `kgc 14 to 15` in the rows. */
 function range(first: string, last: string): readonly string[] {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** Gives all tests one folder for temporary files, and deletes it after them. */
-export function setup(): () => void {
+export default function setup(): void {
   const folder = mkdtempSync(join(tmpdir(), 'tests-'));
   process.env['TMPDIR'] = folder;
-  return () => rmSync(folder, { recursive: true, force: true });
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 }

@@ -1,6 +1,8 @@
-import type { Environment } from '../../environments/environment';
-import { refusePlaceholders } from '../../environments/placeholders';
-import { checkStacks, findingText } from '../../guardrails/check';
+import { checkStacks, findingText } from '../../checks/guardrails/check';
+import type { Environment } from '../../config/environment';
+import { refusePlaceholders } from '../../config/placeholders';
+import { UserError } from '../../constructs/user-error';
+import { loadProject } from '../../synth/load-project';
 import { synthesizeOne } from '../../synth/synthesize';
 import { callerIn } from '../clients/aws';
 import { terraformVersion } from '../clients/terraform';
@@ -18,10 +20,10 @@ interface BootstrapOptions {
 export async function bootstrap(name: string, { plan: planOnly, yes, json }: BootstrapOptions): Promise<void> {
   const { environment, stacks } = synthesizeOne(name);
   const { account, region } = environment;
-  refusePlaceholders(environment);
+  refusePlaceholders(environment, loadProject().organization);
   const stack = stacks.find(({ part }) => part === 'bootstrap')!;
   const { findings } = checkStacks([stack]);
-  if (findings.length > 0) throw new Error(`Nothing was changed.\n${findings.map(findingText).join('\n')}`);
+  if (findings.length > 0) throw new UserError(`Nothing was changed.\n${findings.map(findingText).join('\n')}`);
   await terraformVersion();
   const { arn } = await callerIn(environment);
   console.error(`Planning the bootstrap of '${name}' in account ${account}, ${region}, as ${arn}`);
@@ -54,9 +56,9 @@ export async function bootstrap(name: string, { plan: planOnly, yes, json }: Boo
   else if (apply) console.log(`'${name}' is bootstrapped. Its state is in ${url}.`);
 }
 
-/** @throws Error if the user does not confirm. */
+/** @throws UserError if the user does not confirm. */
 async function confirm({ name, account, region }: Environment): Promise<void> {
-  if (!process.stdin.isTTY) throw new Error('Nothing was changed. To apply without a confirmation, add --yes.');
+  if (!process.stdin.isTTY) throw new UserError('Nothing was changed. To apply without a confirmation, add --yes.');
   const answer = await ask(colour.bold(`Apply this to account ${account} in ${region}? Type ${name} to confirm: `));
-  if (answer !== name) throw new Error('Nothing was changed, because you did not confirm.');
+  if (answer !== name) throw new UserError('Nothing was changed, because you did not confirm.');
 }

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
 import { type Plan, type Progress, Terraform } from '../clients/terraform';
@@ -88,7 +89,7 @@ export class Deployment {
   private writeFolder(): void {
     const unsaved = join(this.directory, 'errored.tfstate');
     if (existsSync(unsaved)) {
-      throw new Error(
+      throw new UserError(
         `An earlier run could not save its state, and wrote it to ${unsaved}. Compare it with the state in the bucket. ` +
           `If it is newer, run terraform -chdir=${this.directory} state push errored.tfstate. Then delete the file.`,
       );
@@ -107,7 +108,7 @@ export class Deployment {
     const addresses = tainted?.map(({ type, name }) => `${type}.${name}`) ?? [];
     if (this.state.stored && addresses.length > 0) {
       const commands = addresses.map((address) => `terraform -chdir=${this.directory} untaint ${address}`);
-      throw new Error(
+      throw new UserError(
         `Terraform would replace ${addresses.join(', ')}, because the creation was interrupted. Check that nothing is missing, run ` +
           `${commands.join(' and ')}, then this command again.`,
       );

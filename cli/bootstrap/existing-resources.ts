@@ -1,7 +1,8 @@
 import { GetOpenIDConnectProviderCommand, GetPolicyCommand, GetRoleCommand, IAMClient } from '@aws-sdk/client-iam';
 import { DescribeKeyCommand, KMSClient, paginateListKeys } from '@aws-sdk/client-kms';
 import { HeadBucketCommand, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { awsAccess, awsRefusal } from '../clients/aws';
 import type { State } from './state-store';
@@ -59,7 +60,7 @@ function ifFound(id: unknown, read: (id: string) => Promise<unknown>): Promise<u
 /**
  * Finds a KMS key by its alias. An interrupted run can leave a key without an alias, so this also searches for the description.
  *
- * @throws Error if the key of the alias is disabled, or will be deleted.
+ * @throws UserError if the key of the alias is disabled, or will be deleted.
  */
 export async function existingKey(
   environment: Environment,
@@ -74,7 +75,9 @@ export async function existingKey(
   });
   if (key?.KeyState === 'Enabled') return { id: key.KeyId, hasAlias: true };
   if (key) {
-    throw new Error(`The key ${alias} is ${key.KeyState}, so no state can be read. Enable it, or cancel its deletion.`);
+    throw new UserError(
+      `The key ${alias} is ${key.KeyState}, so no state can be read. Enable it, or cancel its deletion.`,
+    );
   }
   for await (const { Keys = [] } of paginateListKeys({ client }, {})) {
     for (const { KeyId } of Keys) {

@@ -1,5 +1,6 @@
 import { GetOpenIDConnectProviderCommand, IAMClient } from '@aws-sdk/client-iam';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { type SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
 import { awsAccess, awsRefusal } from '../clients/aws';
@@ -13,7 +14,7 @@ const audience = 'sts.amazonaws.com';
  * it. The tag `environment` shows who has.
  *
  * @returns the stack, with a data source in place of such a provider
- * @throws Error if the provider does not accept the tokens of jobs that log in to AWS.
+ * @throws UserError if the provider does not accept the tokens of jobs that log in to AWS.
  */
 export async function readForeignProvider(
   environment: Environment,
@@ -44,7 +45,7 @@ async function isForeign(environment: Environment, { config }: SynthesizedElemen
     });
   if (!found || found.Tags?.some(({ Key, Value }) => Key === 'environment' && Value === environment.name)) return false;
   if (found.ClientIDList?.includes(audience)) return true;
-  throw new Error(
+  throw new UserError(
     `The account has an identity provider for ${host}, which does not accept the audience ${audience}. Ask its owner to run ` +
       `aws iam add-client-id-to-open-id-connect-provider --client-id ${audience} --open-id-connect-provider-arn ${OpenIDConnectProviderArn}`,
   );

@@ -6,8 +6,8 @@ import {
   IAMClient,
   PutRolePolicyCommand,
 } from '@aws-sdk/client-iam';
+import type { Environment } from '../../config/environment';
 import { policyJson } from '../../constructs/aws/policy';
-import type { Environment } from '../../environments/environment';
 import { awsAccess, awsRefusal } from '../clients/aws';
 
 /** An IAM role that the environment names, and that people assume. */

@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { GetObjectCommand, PutObjectCommand, type PutObjectCommandInput, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { stateBucket, stateKey, stateKeyAlias } from '../../stacks/names';
 import { awsAccess, awsRefusal } from '../clients/aws';
 
@@ -35,7 +36,7 @@ export async function storedState(
   }
 }
 
-/** Writes the state of a stack to the environment's bucket. @throws Error with `IfNoneMatch`, if there is a state. */
+/** Writes the state of a stack to the environment's bucket. @throws UserError with `IfNoneMatch`, if there is a state. */
 export async function writeState(
   environment: Environment,
   stack: string,
@@ -50,7 +51,7 @@ export async function writeState(
   await new S3Client(awsAccess(environment)).send(put).catch((error: Error) => {
     const url = urlOf(environment, stack);
     if (error.name !== 'PreconditionFailed') throw awsRefusal(`Cannot write ${url}`, error);
-    throw new Error(`Another run has written ${url} in the meantime. Run this command again.`);
+    throw new UserError(`Another run has written ${url} in the meantime. Run this command again.`);
   });
 }
 
@@ -113,7 +114,7 @@ export class StateStore {
     }
   }
 
-  /** Moves the state from the file to the bucket. @throws Error if the bucket already has a state. */
+  /** Moves the state from the file to the bucket. @throws UserError if the bucket already has a state. */
   async moveToBucket(): Promise<void> {
     await writeState(this.environment, this.stack, { Body: readFileSync(this.file), IfNoneMatch: '*' });
     await this.load();
@@ -132,11 +133,11 @@ export class StateStore {
     delete this.stored;
   }
 
-  /** Deletes the file, because its state is in the bucket. @throws Error if the bucket has another state, or an older version. */
+  /** Deletes the file, because its state is in the bucket. @throws UserError if the bucket has another state, or an older version. */
   deleteFile(): void {
     const state = this.readFile();
     if (state && (this.stored?.lineage !== state.lineage || this.stored.serial < state.serial)) {
-      throw new Error(
+      throw new UserError(
         `${this.file} does not match the state in ${this.url}. Compare them, and move the file away if it is the wrong one.`,
       );
     }

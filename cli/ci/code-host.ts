@@ -1,3 +1,5 @@
+import { UserError } from '../../constructs/user-error';
+
 /** The API of the code host that runs this job, and the names that it uses. */
 interface CodeHost {
   readonly api: string;
@@ -60,7 +62,7 @@ function gitlab(variables: NodeJS.ProcessEnv): CodeHost {
 function codeHost(variables = process.env): CodeHost {
   if (variables['GITHUB_API_URL'] && variables['GITHUB_TOKEN']) return github(variables);
   if (variables['CI_API_V4_URL'] && variables['GITLAB_TOKEN']) return gitlab(variables);
-  throw new Error('This is no job of GitHub or GitLab with a token in GITHUB_TOKEN or GITLAB_TOKEN.');
+  throw new UserError('This is no job of GitHub or GitLab with a token in GITHUB_TOKEN or GITLAB_TOKEN.');
 }
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -68,7 +70,8 @@ type Entry = Readonly<Record<string, unknown>>;
 /** Writes the comment of a pull request, or replaces the one that it has. @param text Its first line finds it again. */
 export async function writeComment(text: string): Promise<void> {
   const host = codeHost();
-  if (!host.comments) throw new Error('This job does not run for a pull request, so there is nothing to comment on.');
+  if (!host.comments)
+    throw new UserError('This job does not run for a pull request, so there is nothing to comment on.');
   const old = await find(host, `${host.comments}?`, 'body', text);
   if (old) await send(host, host.update, host.comment(Number(old['id'])), { body: text });
   else await send(host, 'POST', host.comments, { body: text });
@@ -105,6 +108,6 @@ async function send({ api, headers }: CodeHost, method: string, path: string, bo
     signal: AbortSignal.timeout(30_000),
   });
   if (!answer.ok)
-    throw new Error(`${method} ${api}/${path} failed with ${answer.status}. Check the permissions of the job.`);
+    throw new UserError(`${method} ${api}/${path} failed with ${answer.status}. Check the permissions of the job.`);
   return answer.json();
 }

@@ -1,5 +1,6 @@
 import { AssumeRoleWithWebIdentityCommand, STSClient } from '@aws-sdk/client-sts';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { nameOf } from '../../stacks/names';
 import { References } from '../../synth/references';
 import { synthesizeOne } from '../../synth/synthesize';
@@ -24,7 +25,7 @@ const sessionSeconds = { plan: 3600, save: 3600, apply: 4 * 3600 } as const;
  * for Vault.
  */
 export async function login(name: string, job: Job, [program, ...args]: readonly string[]): Promise<void> {
-  if (!program) throw new Error(`The command is missing: npx strongroom ci login ${name} ${job} -- <command>`);
+  if (!program) throw new UserError(`The command is missing: npx strongroom ci login ${name} ${job} -- <command>`);
   const path = findProgram(program);
   const { environment, stacks } = synthesizeOne(name);
   // Jobs elsewhere use the IAM role of their runner.
@@ -76,7 +77,7 @@ async function identityToken(audience: string): Promise<string> {
     headers: { authorization: `Bearer ${token}` },
     signal: AbortSignal.timeout(10_000),
   });
-  if (!answer.ok) throw new Error(`GitHub gives this job no identity token (${answer.status}).`);
+  if (!answer.ok) throw new UserError(`GitHub gives this job no identity token (${answer.status}).`);
   return ((await answer.json()) as { readonly value: string }).value;
 }
 
@@ -112,7 +113,7 @@ async function logInToVault(
     console.error(`Vault at ${vault.address} is ${state}, so the command gets no token for it.`);
     return undefined;
   }
-  if ('reason' in login) throw new Error(login.reason);
+  if ('reason' in login) throw new UserError(login.reason);
   const body = { role: login.role, ...(await login.credentials()) };
   const { auth } = await vault.expect('POST', login.path, { body, seconds: 30 });
   console.error(`Vault: ${login.role}`);

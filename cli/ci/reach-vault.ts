@@ -1,10 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { releaseName } from '../../constructs/vault-server/names';
 import { publishedCaName } from '../../constructs/vault-server/published-ca';
-import type { Environment } from '../../environments/environment';
 import { platform } from '../../stacks/names';
+import { inProject } from '../../synth/load-project';
 import { logInToCluster } from '../clients/kubectl';
 import { VaultClient } from '../clients/vault';
 
@@ -15,7 +17,7 @@ const PORT = 18200;
  * Sets VAULT_CACERT to the CA that the cluster publishes. If Vault has no load balancer, also forwards a port, and sets VAULT_ADDR.
  *
  * @returns a function that ends the port-forward, if there is one.
- * @throws Error if the cluster cannot be reached, or has no Vault yet.
+ * @throws UserError if the cluster cannot be reached, or has no Vault yet.
  */
 export async function reachVault(environment: Environment): Promise<(() => Promise<void>) | undefined> {
   const { vaultNamespace: namespace } = platform;
@@ -23,9 +25,9 @@ export async function reachVault(environment: Environment): Promise<(() => Promi
   // A single request, because a runner outside the VPC gets no answer.
   const path = `/api/v1/namespaces/${namespace}/configmaps/${publishedCaName}`;
   const ca = JSON.parse(await kubectl.run('get', '--raw', path, '--request-timeout=20s')).data?.['ca.crt'];
-  if (!ca) throw new Error('its CA is not published yet');
-  const file = resolve('.strongroom', `${environment.name}-vault-ca.crt`);
-  mkdirSync('.strongroom', { recursive: true });
+  if (!ca) throw new UserError('its CA is not published yet');
+  const file = resolve(inProject('.strongroom'), `${environment.name}-vault-ca.crt`);
+  mkdirSync(inProject('.strongroom'), { recursive: true });
   writeFileSync(file, ca);
   process.env['VAULT_CACERT'] = file;
   if (environment.vault.loadBalancer) return undefined;

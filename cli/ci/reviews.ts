@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadEnvironments } from '../../environments';
+import { UserError } from '../../constructs/user-error';
+import { loadProject } from '../../synth/load-project';
 import { facts, type Review } from '../plan/review';
 import { hasChanges } from '../plan/words';
 
@@ -8,13 +9,13 @@ import { hasChanges } from '../plan/words';
  * Merges the reviews of several jobs, each of which has planned one environment.
  *
  * @param folder Folder with the output of `strongroom plan <environment> --json`, as `<environment>.json`.
- * @throws Error if a job has written no review, or something else.
+ * @throws UserError if a job has written no review, or something else.
  */
 export function readReviews(folder: string): Review {
   const files = readdirSync(folder).filter((file) => file.endsWith('.json'));
-  if (files.length === 0) throw new Error(`There is no review in '${folder}'. See why the plans failed.`);
+  if (files.length === 0) throw new UserError(`There is no review in '${folder}'. See why the plans failed.`);
   // Pipelines apply in this order. Environments that a pull request adds come last.
-  const known = loadEnvironments().map(({ name }) => `${name}.json`);
+  const known = loadProject().environments.map(({ name }) => `${name}.json`);
   const ordered = new Set([...known.filter((file) => files.includes(file)), ...files]);
   const reviews = [...ordered].map((file) => readReview(join(folder, file)));
   const merged = (kind: 'gains' | 'escalations' | 'lostAccess' | 'losses' | 'permissions' | 'consequences') =>
@@ -49,7 +50,7 @@ function readReview(file: string): Review {
   } catch {
     // Refused below.
   }
-  throw new Error(`${file} is not the output of plan --json. See why the plan failed.`);
+  throw new UserError(`${file} is not the output of plan --json. See why the plan failed.`);
 }
 
 /** Environments in which an apply would do something. */

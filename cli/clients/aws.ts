@@ -1,5 +1,6 @@
 import { AssumeRoleCommand, GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 
 // Suppresses the SDK's warning about the Node.js versions of its next releases. Our SDK version is pinned.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true';
@@ -58,7 +59,7 @@ export function hasCredentials(): Promise<boolean> {
   );
 }
 
-/** Account and ARN of the caller. @throws Error if nobody is logged in to AWS. */
+/** Account and ARN of the caller. @throws UserError if nobody is logged in to AWS. */
 export async function callerIdentity(
   environment: Pick<Environment, 'region'>,
 ): Promise<{ readonly account: string; readonly arn: string }> {
@@ -69,12 +70,12 @@ export async function callerIdentity(
   return { account: Account, arn: Arn };
 }
 
-/** Account and ARN of the caller. @throws Error if the caller is logged in to another account than that of the environment. */
+/** Account and ARN of the caller. @throws UserError if the caller is logged in to another account than that of the environment. */
 export async function callerIn(environment: Environment): ReturnType<typeof callerIdentity> {
   const caller = await callerIdentity(environment);
   const { name, account } = environment;
   if (caller.account === account) return caller;
-  throw new Error(`${name}: log in to AWS account ${account}. You are logged in to ${caller.account}.`);
+  throw new UserError(`${name}: log in to AWS account ${account}. You are logged in to ${caller.account}.`);
 }
 
 interface SdkError extends Error {
@@ -92,28 +93,28 @@ export function awsRefusal(what: string, { name, message, code, $metadata }: Sdk
   const status = $metadata?.httpStatusCode;
   const login = howToLogIn(message);
   if (/ExpiredToken/.test(name) || /(session|token)\b.*\bexpired/i.test(message)) {
-    return new Error(`The login to AWS has expired. ${login}`);
+    return new UserError(`The login to AWS has expired. ${login}`);
   }
-  if (/CredentialsProviderError|TokenProviderError/.test(name)) return new Error(`Not logged in to AWS. ${login}`);
+  if (/CredentialsProviderError|TokenProviderError/.test(name)) return new UserError(`Not logged in to AWS. ${login}`);
   if (/InvalidClientTokenId|UnrecognizedClient|InvalidAccessKeyId/.test(name)) {
-    return new Error(`AWS rejects the access key. ${login}`);
+    return new UserError(`AWS rejects the access key. ${login}`);
   }
   if (name === 'TimeoutError' || (code && !status)) {
-    return new Error(`AWS cannot be reached (${code ?? 'timeout'}). Check the network connection and the region.`);
+    return new UserError(`AWS cannot be reached (${code ?? 'timeout'}). Check the network connection and the region.`);
   }
   const action = /not authorized to perform: ([\w:-]+)/.exec(message)?.[1];
-  if (action) return new Error(`${what}: access denied. Your role needs the permission ${action}.`);
+  if (action) return new UserError(`${what}: access denied. Your role needs the permission ${action}.`);
   if (status === 403 || /AccessDenied/.test(name)) {
-    return new Error(`${what}: access denied. Check the permissions of your role, and the account.`);
+    return new UserError(`${what}: access denied. Check the permissions of your role, and the account.`);
   }
   if (status === 301 || name === 'AuthorizationHeaderMalformed') {
-    return new Error(`${what}: it is in another AWS region. Check the region of the environment.`);
+    return new UserError(`${what}: it is in another AWS region. Check the region of the environment.`);
   }
-  if (/NoSuchBucket|NotFound/.test(name)) return new Error(`${what}: it does not exist.`);
+  if (/NoSuchBucket|NotFound/.test(name)) return new UserError(`${what}: it does not exist.`);
   if (status === 429 || /Throttl|TooManyRequests|SlowDown|RequestLimitExceeded/.test(name)) {
-    return new Error(`${what}: AWS is throttling requests. Try again in a minute.`);
+    return new UserError(`${what}: AWS is throttling requests. Try again in a minute.`);
   }
-  return new Error(`${what}: ${message.startsWith(name) ? message : `${name}: ${message}`}`);
+  return new UserError(`${what}: ${message.startsWith(name) ? message : `${name}: ${message}`}`);
 }
 
 /** @param message Of the AWS SDK, which mentions single sign-on if the profile uses it. */

@@ -2,9 +2,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
+import { UserError } from '../../constructs/user-error';
 import { logFolder, writeConfiguration } from './terraform';
 
-/** Path of a program. @throws Error if there is none: nobody should log in for nothing. */
+/** Path of a program. @throws UserError if there is none: nobody should log in for nothing. */
 export function findProgram(name: string): string {
   const folders = name.includes('/') ? ['.'] : (process.env['PATH'] ?? '').split(delimiter);
   for (const folder of folders) {
@@ -16,7 +17,7 @@ export function findProgram(name: string): string {
       // The next folder may have it.
     }
   }
-  throw new Error(name.includes('/') ? `'${name}' is not a program.` : `There is no program '${name}' on PATH.`);
+  throw new UserError(name.includes('/') ? `'${name}' is not a program.` : `There is no program '${name}' on PATH.`);
 }
 
 /**

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type Cluster, DescribeClusterCommand, EKSClient } from '@aws-sdk/client-eks';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { nameOf } from '../../stacks/names';
 import { awsAccess, awsRefusal } from './aws';
 import { KubectlLogin, type KubeUser } from './kubectl-login';
@@ -48,33 +49,33 @@ export class Kubectl {
    * Uses the current context.
    *
    * @param endpoint URL of the cluster.
-   * @throws Error if `kubectl` is not installed, or its current context is another cluster.
+   * @throws UserError if `kubectl` is not installed, or its current context is another cluster.
    */
   static async of(cluster: string, endpoint: string): Promise<Kubectl> {
     const login = `Run: aws eks update-kubeconfig --name ${cluster}`;
     const text = await execute(['config', 'view', '--minify', '-o', 'json']).catch((error: Error) => {
       if ('code' in error && error.code === 'ENOENT') {
-        throw new Error('kubectl is not on PATH. Install it: https://kubernetes.io/docs/tasks/tools/');
+        throw new UserError('kubectl is not on PATH. Install it: https://kubernetes.io/docs/tasks/tools/');
       }
-      throw new Error(`kubectl has no current context. ${login}`);
+      throw new UserError(`kubectl has no current context. ${login}`);
     });
     const config: KubeConfig = JSON.parse(text);
     const server = config.clusters?.[0]?.cluster.server;
     const context = config['current-context'];
     if (!context || !server || !sameUrl(server, endpoint)) {
-      throw new Error(
+      throw new UserError(
         `kubectl is configured for ${server ?? 'no cluster'}, but ${cluster} is at ${endpoint}. ${login}`,
       );
     }
     return new Kubectl(context, new KubectlLogin(config.users?.[0]?.user));
   }
 
-  /** Returns the output. @throws Error with the last line of kubectl's error output. Its cause is all of it. */
+  /** Returns the output. @throws UserError with the last line of kubectl's error output. Its cause is all of it. */
   run(...args: readonly string[]): Promise<string> {
     return this.send(args);
   }
 
-  /** Creates an object. @throws Error as {@link run} does. */
+  /** Creates an object. @throws UserError as {@link run} does. */
   async create(object: object, ...options: readonly string[]): Promise<void> {
     await this.send(['create', '-f', '-', ...options], JSON.stringify(object));
   }
@@ -87,7 +88,7 @@ export class Kubectl {
     } catch (error) {
       const { stderr, message } = error as Error & { readonly stderr?: string };
       const cause = stderr?.trim() || message.trim();
-      throw new Error(`kubectl ${args.slice(0, 3).join(' ')}: ${cause.split('\n').at(-1)}`, { cause });
+      throw new UserError(`kubectl ${args.slice(0, 3).join(' ')}: ${cause.split('\n').at(-1)}`, { cause });
     }
   }
 
@@ -101,7 +102,7 @@ export class Kubectl {
    *
    * @param pod Its name, or `service/<name>` for any pod of a Service.
    * @param from @default - a free port
-   * @throws Error if this fails, or takes longer than ten seconds.
+   * @throws UserError if this fails, or takes longer than ten seconds.
    */
   async portForward(namespace: string, pod: string, port: number, from?: number): Promise<PortForward> {
     const args = ['--context', this.context, '-n', namespace, 'port-forward', pod, `${from ?? ''}:${port}`];
@@ -119,7 +120,7 @@ export class Kubectl {
     });
     await child.untilReady(async () => local !== undefined, 10).catch(() => child.kill());
     if (local === undefined)
-      throw new Error(`kubectl cannot forward a port to ${pod}: ${lastLine || 'timeout after 10 s'}`);
+      throw new UserError(`kubectl cannot forward a port to ${pod}: ${lastLine || 'timeout after 10 s'}`);
     return { port: local, ended: child.exitCode, stop: () => child.kill() };
   }
 }
@@ -154,7 +155,7 @@ export async function findCluster(environment: Environment): Promise<Cluster | u
   return answer?.cluster;
 }
 
-/** Returns `kubectl` for the cluster of an environment. @throws Error if its current context is another cluster. */
+/** Returns `kubectl` for the cluster of an environment. @throws UserError if its current context is another cluster. */
 export async function kubectlOf(environment: Environment): Promise<Kubectl> {
   return Kubectl.of(nameOf(environment), await endpointOf(environment));
 }
@@ -168,7 +169,7 @@ export async function logInToCluster(environment: Environment): Promise<Kubectl>
     process.env['KUBECONFIG'] = join(folder, 'kubeconfig');
     const login = ['eks', 'update-kubeconfig', '--region', environment.region, '--name', name];
     await promisify(execFile)('aws', login, { timeout: 60_000 }).catch(({ code, message }) => {
-      throw new Error(
+      throw new UserError(
         code === 'ENOENT' ? 'aws is not on PATH. Install it: https://aws.amazon.com/cli/' : message.trim(),
       );
     });
@@ -180,6 +181,6 @@ async function endpointOf(environment: Environment): Promise<string> {
   const cluster = await findCluster(environment);
   const name = nameOf(environment);
   if (!cluster?.endpoint)
-    throw new Error(`The cluster ${name} does not exist. Deploy the stack ${environment.name}-cluster.`);
+    throw new UserError(`The cluster ${name} does not exist. Deploy the stack ${environment.name}-cluster.`);
   return cluster.endpoint;
 }

@@ -4,6 +4,7 @@ import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { PassThrough, type Writable } from 'node:stream';
 import { setImmediate as printed, setTimeout as sleep } from 'node:timers/promises';
+import { UserError } from '../../constructs/user-error';
 
 /** Signal for an orderly stop. Processes that work on others take SIGINT, and are stopped before them. */
 type StopSignal = 'SIGINT' | 'SIGTERM';
@@ -53,7 +54,7 @@ export class Child {
   constructor(private readonly options: ChildOptions) {
     const { command, env, cwd, uid, gid, logFile, onLine } = options;
     if (Child.interruption.signal.aborted) {
-      throw new Error(`${options.name} was not started, because this program is being stopped.`);
+      throw new UserError(`${options.name} was not started, because this program is being stopped.`);
     }
     const [program, ...args] = command;
     const log = openSync(logFile, 'a', 0o600);
@@ -99,14 +100,14 @@ export class Child {
   /**
    * Waits until `ready` returns true. If it throws, the process is not ready yet.
    *
-   * @throws Error with the last lines of the log if the process ends, or is not ready in time.
+   * @throws UserError with the last lines of the log if the process ends, or is not ready in time.
    */
   async untilReady(ready: () => Promise<boolean>, seconds = 30): Promise<void> {
     const deadline = Date.now() + seconds * 1000;
     while (!(await ready().catch(() => false))) {
       const { name } = this.options;
-      if (!Child.running.has(this)) throw new Error(`${name} ended before it was ready.\n${this.logTail()}`);
-      if (Date.now() > deadline) throw new Error(`${name} was not ready after ${seconds} s.\n${this.logTail()}`);
+      if (!Child.running.has(this)) throw new UserError(`${name} ended before it was ready.\n${this.logTail()}`);
+      if (Date.now() > deadline) throw new UserError(`${name} was not ready after ${seconds} s.\n${this.logTail()}`);
       await sleep(50);
     }
   }
@@ -132,7 +133,7 @@ export class Child {
 
   /** Stops all children in order, and prevents new ones. */
   static async stopAll(): Promise<void> {
-    Child.interruption.abort(new Error('This program is being stopped.'));
+    Child.interruption.abort(new UserError('This program is being stopped.'));
     for (const round of ['SIGINT', 'SIGTERM']) {
       await Promise.all([...Child.running].map((child) => child.stopSignal === round && child.stop()));
     }

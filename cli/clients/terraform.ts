@@ -3,6 +3,8 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { UserError } from '../../constructs/user-error';
+import { inProject } from '../../synth/load-project';
 import { Child } from './process';
 
 /** Folder of a stack. */
@@ -41,7 +43,7 @@ export interface ResourceChange {
 }
 
 /** Gets `<stack>.log` for each stack. A region names its own, because root's files in the checkout would block the user's commands. */
-export const logFolder = process.env['STRONGROOM_LOGS'] || '.strongroom/logs';
+export const logFolder = process.env['STRONGROOM_LOGS'] || inProject('.strongroom/logs');
 
 const planFile = 'again.tfplan';
 const registry = 'registry.terraform.io/hashicorp';
@@ -66,13 +68,13 @@ export class Terraform {
   /**
    * Installs the providers of a stack.
    *
-   * @throws Error if the stack or its state needs a provider that is not one of ours.
+   * @throws UserError if the stack or its state needs a provider that is not one of ours.
    */
   async init(stack: Stack): Promise<void> {
     await this.install(stack).catch((error: Error) => {
       const missing = /provider (\S+)\s+was\s+not\s+found/.exec(String(error.cause))?.[1];
       if (!missing || providers.some((name) => missing === `${registry}/${name}`)) throw error;
-      throw new Error(
+      throw new UserError(
         `${stack.name}: its state needs the provider ${missing}, which no stack of this program uses. It was not installed. ` +
           'Find out who wrote it into the state before you apply anything.',
       );
@@ -163,7 +165,7 @@ export class Terraform {
     await this.run(stack, ['apply', '-input=false', planFile], counter(progress));
   }
 
-  /** @throws Error with the last lines of Terraform's output. Its `cause` is the whole output. */
+  /** @throws UserError with the last lines of Terraform's output. Its `cause` is the whole output. */
   private async run(
     stack: Stack,
     [command, ...args]: readonly [string, ...string[]],
@@ -195,14 +197,14 @@ export class Terraform {
     if (code === 0) return lines.join('\n');
     const lock = /Error acquiring the state lock[\s\S]*?\bID:\s+(\S+)[\s\S]*?\bWho:\s+(\S+)/.exec(lines.join('\n'));
     if (lock) {
-      throw new Error(
+      throw new UserError(
         `${stack.name}: ${lock[2]} is working on it and has locked its state. Wait until that run has ended. If it was killed, run ` +
           `terraform -chdir=${stack.directory} force-unlock ${lock[1]}, then this command again.`,
         { cause: lines.join('\n') },
       );
     }
     const message = `terraform ${command} of ${stack.name} failed with ${code} (${logFile}):\n${lines.slice(-20).join('\n').trim()}`;
-    throw new Error(message, { cause: lines.join('\n') });
+    throw new UserError(message, { cause: lines.join('\n') });
   }
 
   /** The JSON of a plan has a file of its own: it is long, and tests search it for secrets. */
@@ -211,14 +213,14 @@ export class Terraform {
   }
 }
 
-/** Version of the Terraform on PATH. @throws Error if there is none, or it is too old. */
+/** Version of the Terraform on PATH. @throws UserError if there is none, or it is too old. */
 export async function terraformVersion(): Promise<string> {
   const { stdout } = await promisify(execFile)('terraform', ['version', '-json']).catch(() => ({ stdout: '{}' }));
   const version: string | undefined = JSON.parse(stdout).terraform_version;
   const [major = 0, minor = 0] = (version ?? '').split('.').map(Number);
   if (version && (major > 1 || minor >= 11)) return version;
   const found = version ? `Terraform ${version} on PATH is too old` : 'Terraform is not on PATH';
-  throw new Error(`${found}. Install 1.11 or newer: https://developer.hashicorp.com/terraform/install`);
+  throw new UserError(`${found}. Install 1.11 or newer: https://developer.hashicorp.com/terraform/install`);
 }
 
 /** Writes {@link installationConfiguration} to a folder. @returns path for `TF_CLI_CONFIG_FILE` */
@@ -238,7 +240,7 @@ export function writeConfiguration(folder: string): string {
  */
 export function installationConfiguration(mirror = process.env['STRONGROOM_PROVIDER_MIRROR']): string {
   if (mirror && !existsSync(join(mirror, registry))) {
-    throw new Error(
+    throw new UserError(
       `STRONGROOM_PROVIDER_MIRROR: '${mirror}' has no folder ${registry}. Name a folder that terraform providers mirror wrote.`,
     );
   }

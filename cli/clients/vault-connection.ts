@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { UserError } from '../../constructs/user-error';
 import { vaultAddressVariable } from '../../stacks/names';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { isLiteral } from '../../synth/terraform-json';
@@ -20,14 +21,14 @@ export function vaultVariables({ VAULT_ADDR, VAULT_CACERT }: VaultVariables = pr
  * Returns a client with the caller's token, after checking that Vault is unsealed.
  *
  * @param stacks Stacks of one environment. They contain the address of Vault, which `VAULT_ADDR` overrides.
- * @throws Error if the token is missing or invalid, or Vault is not available.
+ * @throws UserError if the token is missing or invalid, or Vault is not available.
  */
 export async function connect(
   stacks: readonly SynthesizedStack[],
   variables: VaultVariables = process.env,
 ): Promise<{ readonly address: string; readonly vault: VaultClient }> {
   const { address, vault } = reach(stacks, variables);
-  if (!variables.VAULT_TOKEN) throw new Error(`Log in to Vault at ${address}, and put the token into VAULT_TOKEN.`);
+  if (!variables.VAULT_TOKEN) throw new UserError(`Log in to Vault at ${address}, and put the token into VAULT_TOKEN.`);
   await checkUnsealed(vault);
   await refuseInvalidToken(vault, address);
   return { address, vault };
@@ -36,7 +37,7 @@ export async function connect(
 /**
  * Returns a client without sending a request, so Vault can be sealed or uninitialized. The client has the caller's token, if there is one.
  *
- * @throws Error if a variable is invalid.
+ * @throws UserError if a variable is invalid.
  */
 export function reach(
   stacks: readonly SynthesizedStack[],
@@ -46,7 +47,7 @@ export function reach(
   return { address, vault: new VaultClient(address, ca, token) };
 }
 
-/** Returns the address of Vault, its CA and the caller's token, without sending a request. @throws Error if a variable is invalid. */
+/** Returns the address of Vault, its CA and the caller's token, without sending a request. @throws UserError if a variable is invalid. */
 export function locate(
   stacks: readonly SynthesizedStack[],
   variables: VaultVariables = process.env,
@@ -54,7 +55,9 @@ export function locate(
   const address = checkAddress(variables.VAULT_ADDR || addressIn(stacks));
   const { VAULT_TOKEN: token } = variables;
   if (token && !/^[\x21-\x7e]+$/.test(token)) {
-    throw new Error('VAULT_TOKEN has a space, a line break or another invalid character. Set it to the token only.');
+    throw new UserError(
+      'VAULT_TOKEN has a space, a line break or another invalid character. Set it to the token only.',
+    );
   }
   return {
     address,
@@ -68,7 +71,7 @@ function addressIn(stacks: readonly SynthesizedStack[]): string {
     stack.providers.filter(({ type }) => type === 'vault').map(({ config }) => stack.known(config['address'])),
   );
   const address = addresses.find(isLiteral);
-  if (!address) throw new Error('No stack has the address of Vault. Set VAULT_ADDR.');
+  if (!address) throw new UserError('No stack has the address of Vault. Set VAULT_ADDR.');
   return address;
 }
 
@@ -78,7 +81,7 @@ function checkAddress(given: string): string {
   const loopback = /^(127\.\d+\.\d+\.\d+|localhost|\[::1\])$/.test(url?.hostname ?? '');
   const isBase = !/[?#]|\/v1$/.test(address);
   if (isBase && (url?.protocol === 'https:' || (url?.protocol === 'http:' && loopback))) return address;
-  throw new Error(
+  throw new UserError(
     `VAULT_ADDR: '${given}' is not allowed. Use https://<host>:<port>. Plain HTTP is allowed for this machine only.`,
   );
 }
@@ -86,27 +89,29 @@ function checkAddress(given: string): string {
 function readCa(file: string): string {
   const ca = existsSync(file) && statSync(file).isFile() ? readFileSync(file, 'utf8') : '';
   if (ca.includes('-----BEGIN CERTIFICATE-----')) return ca;
-  throw new Error(`VAULT_CACERT: '${file}' has no certificate. Use the PEM file of Vault's CA.`);
+  throw new UserError(`VAULT_CACERT: '${file}' has no certificate. Use the PEM file of Vault's CA.`);
 }
 
-/** @throws Error that says what to check, if Vault does not answer. */
+/** @throws UserError that says what to check, if Vault does not answer. */
 export async function readHealth(vault: VaultClient): Promise<Health> {
   return vault.health().catch(({ code, message }) => {
     const reason = code ?? message;
-    throw new Error(`Vault does not answer at ${vault.address} (${reason}). Check VAULT_ADDR and VAULT_CACERT.`);
+    throw new UserError(`Vault does not answer at ${vault.address} (${reason}). Check VAULT_ADDR and VAULT_CACERT.`);
   });
 }
 
-/** @throws Error if Vault is sealed or not initialized, or does not answer. */
+/** @throws UserError if Vault is sealed or not initialized, or does not answer. */
 export async function checkUnsealed(vault: VaultClient): Promise<void> {
   const { state } = await readHealth(vault);
-  if (state === 'sealed' || state === 'not initialized') throw new Error(`Vault at ${vault.address} is ${state}.`);
+  if (state === 'sealed' || state === 'not initialized') throw new UserError(`Vault at ${vault.address} is ${state}.`);
 }
 
 /** Refuses an invalid token. A valid token can lack the permission to look itself up. */
 async function refuseInvalidToken(vault: VaultClient, address: string): Promise<void> {
   const { status, body } = await vault.call('GET', 'auth/token/lookup-self');
   if (status === 403 && JSON.stringify(body).includes('invalid token')) {
-    throw new Error(`Vault at ${address} refuses the token in VAULT_TOKEN: it is invalid or expired. Log in again.`);
+    throw new UserError(
+      `Vault at ${address} refuses the token in VAULT_TOKEN: it is invalid or expired. Log in again.`,
+    );
   }
 }

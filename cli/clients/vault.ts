@@ -1,6 +1,7 @@
 import { Agent as HttpAgent, request as httpRequest } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
+import { UserError } from '../../constructs/user-error';
 import { printable } from '../output';
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'DELETE' | 'LIST';
@@ -91,7 +92,8 @@ export class VaultClient {
     const { status, body } = await this.call('GET', path, seconds === undefined ? {} : { seconds });
     const states: Readonly<Record<number, Health['state']>> = { 501: 'not initialized', 503: 'sealed' };
     const state = status === 200 ? (body.standby ? 'standby' : 'active') : states[status];
-    if (!state) throw new Error(`Vault at ${this.address} reports its health with the unexpected status ${status}.`);
+    if (!state)
+      throw new UserError(`Vault at ${this.address} reports its health with the unexpected status ${status}.`);
     return {
       state,
       version: body.version ?? '',
@@ -104,7 +106,7 @@ export class VaultClient {
    *
    * @param type Content type of the bytes. @default - none
    * @throws VaultRefusal with Vault's message, unless the status is 2xx.
-   * @throws Error if the active node cannot be reached from here.
+   * @throws UserError if the active node cannot be reached from here.
    */
   async transfer(method: 'GET' | 'POST', path: string, bytes?: Buffer, type?: string): Promise<Buffer> {
     const headers = { ...(this.token && { 'X-Vault-Token': this.token }), ...(type && { 'Content-Type': type }) };
@@ -113,7 +115,7 @@ export class VaultClient {
         const hint = ['ENOTFOUND', 'EAI_AGAIN'].includes(code ?? '')
           ? '. If only the cluster resolves this name, run kubectl port-forward -n vault svc/vault-active 8200 and set VAULT_ADDR=https://127.0.0.1:8200'
           : '';
-        throw new Error(`Vault at ${this.address} does not answer: ${message}${hint}`);
+        throw new UserError(`Vault at ${this.address} does not answer: ${message}${hint}`);
       },
     );
     const { status, location, body } = answer;
@@ -158,9 +160,9 @@ export class VaultClient {
             return;
           }
           // The error for a name with several addresses has a code and no message.
-          reject(Object.assign(new Error(message || code), { code }));
+          reject(Object.assign(new UserError(message || code), { code }));
         })
-        .once('timeout', () => sent.destroy(new Error(`${path} took longer than ${seconds} s`)));
+        .once('timeout', () => sent.destroy(new UserError(`${path} took longer than ${seconds} s`)));
       sent.end(body);
     });
   }
@@ -170,14 +172,14 @@ export class VaultClient {
     try {
       return JSON.parse(body.toString());
     } catch {
-      throw new Error(`${this.address} answered with status ${status} and not as Vault does. Is there a proxy?`);
+      throw new UserError(`${this.address} answered with status ${status} and not as Vault does. Is there a proxy?`);
     }
   }
 
   private redirectedTo(address: string): VaultClient {
-    if (address === this.address) throw new Error(`Vault at ${address} redirects to itself, so no node is active.`);
+    if (address === this.address) throw new UserError(`Vault at ${address} redirects to itself, so no node is active.`);
     if (address.startsWith('http:') && !this.address.startsWith('http:')) {
-      throw new Error(
+      throw new UserError(
         `Vault at ${this.address} redirects to ${address}. Not followed: the token would be sent without TLS.`,
       );
     }

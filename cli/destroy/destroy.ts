@@ -1,7 +1,9 @@
 import { resolve } from 'node:path';
-import { loadEnvironments } from '../../environments';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { synthesizeDeletable } from '../../synth/deletable';
+import { loadProject } from '../../synth/load-project';
+import { defaultOutdir } from '../../synth/outdir';
 import { environmentNamed } from '../../synth/synthesize';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { blocks } from '../../synth/terraform-json';
@@ -25,10 +27,12 @@ interface DestroyOptions {
  * with the stacks that they need: a later run deletes these.
  */
 export async function destroy(name: string, { yes }: DestroyOptions): Promise<void> {
-  const environments = loadEnvironments();
+  const environments = loadProject().environments;
   const environment = environmentNamed(environments, name);
   if (yes && !environment.disposable) {
-    throw new Error(`'${name}' is not disposable, so its destruction needs a confirmation. Run this without --yes.`);
+    throw new UserError(
+      `'${name}' is not disposable, so its destruction needs a confirmation. Run this without --yes.`,
+    );
   }
   await terraformVersion();
   const { arn } = await callerIn(environment);
@@ -67,7 +71,7 @@ export async function destroy(name: string, { yes }: DestroyOptions): Promise<vo
     await terraform.destroyProtected(stack, unprotect, progress, forgotten);
     return undefined;
   });
-  if (!done) throw new Error('Not everything was destroyed. Fix the problem, then run the same command again.');
+  if (!done) throw new UserError('Not everything was destroyed. Fix the problem, then run the same command again.');
   if (last) {
     console.log(
       `'${name}' is destroyed, except for what is locked. To delete the rest, run this again after ${day(last)}.`,
@@ -80,23 +84,23 @@ export async function destroy(name: string, { yes }: DestroyOptions): Promise<vo
 
 /** Folder for the stacks without their protection. */
 function folder(): string {
-  return resolve(process.env['CDKTF_OUTDIR'] || 'cdktf.out', '../.strongroom/destroy');
+  return resolve(defaultOutdir(), '../.strongroom/destroy');
 }
 
-/** @throws Error if the caller does not have the role that can delete the keys, or, in production, the break-glass role. */
+/** @throws UserError if the caller does not have the role that can delete the keys, or, in production, the break-glass role. */
 function refuseOthers({ name, production, seal, logins }: Environment, caller: string): void {
   if (!production && !seal.breakGlassRoleArn) return;
   const allowed = seal.breakGlassRoleArn ? [seal.breakGlassRoleArn] : logins.roleArns['break-glass'];
   if (allowed.some((arn) => hasAssumed(caller, arn))) return;
-  throw new Error(`Only ${allowed.join(' or ')} can destroy '${name}'. You are ${caller}.`);
+  throw new UserError(`Only ${allowed.join(' or ')} can destroy '${name}'. You are ${caller}.`);
 }
 
-/** @throws Error if another environment needs the replica of this environment's unseal key. */
+/** @throws UserError if another environment needs the replica of this environment's unseal key. */
 async function refuseWhileNeeded(name: string, environments: readonly Environment[]): Promise<void> {
   for (const other of environments.filter(({ seal }) => seal.replicaOf === name)) {
     const { bucketExists } = await storedState(other, `${other.name}-bootstrap`);
     if (!bucketExists) continue;
-    throw new Error(
+    throw new UserError(
       `'${other.name}' unseals its Vault with a replica of the key of '${name}'. Destroy '${other.name}' first.`,
     );
   }
@@ -137,13 +141,13 @@ function announcement(environment: Environment, gone: readonly Deployed[], locke
 
 async function confirm(environment: Environment, deployed: readonly Deployed[]): Promise<void> {
   const { name, account, region } = environment;
-  if (!process.stdin.isTTY) throw new Error('Nothing was destroyed. Run this in a terminal, to confirm it.');
+  if (!process.stdin.isTTY) throw new UserError('Nothing was destroyed. Run this in a terminal, to confirm it.');
   const hasVault = deployed.some(
     ({ stack, addresses }) => stack.part === 'vault-server' && addresses.some((one) => !isAws(one)),
   );
   if (hasVault && (await ask('Take a last snapshot of Vault first? Type yes or no: ')) !== 'no') await save(name, {});
   const answer = await ask(colour.bold(`Destroy all this in account ${account}, ${region}? Type ${name} to confirm: `));
-  if (answer !== name) throw new Error('Nothing was destroyed, because you did not confirm.');
+  if (answer !== name) throw new UserError('Nothing was destroyed, because you did not confirm.');
 }
 
 /** The controller in the cluster deletes them. Without it, they would keep the VPC from being deleted. */

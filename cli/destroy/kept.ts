@@ -1,6 +1,6 @@
 import { paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../environments/environment';
-import { helmValues } from '../../guardrails/rules/helm-values';
+import { helmValues } from '../../checks/guardrails/rules/helm-values';
+import type { Environment } from '../../config/environment';
 import { nameOf } from '../../stacks/names';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { blocks, refersTo } from '../../synth/terraform-json';

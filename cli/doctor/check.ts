@@ -1,5 +1,5 @@
-import type { Finding } from '../../compliance/finding';
-import type { Environment } from '../../environments/environment';
+import type { Finding } from '../../checks/compliance/finding';
+import type { Environment } from '../../config/environment';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { VaultVariables } from '../clients/vault-connection';
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Finding } from '../../compliance/finding';
+import type { Finding } from '../../checks/compliance/finding';
 import { synthesizeOne } from '../../synth/synthesize';
 import { VaultRefusal } from '../clients/vault';
 import type { Check, Context } from './check';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../compliance/finding';
+import type { Finding } from '../../checks/compliance/finding';
 import { colour, counted, paragraph } from '../output';
 import type { Result } from './doctor';
 

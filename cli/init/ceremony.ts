@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { readMessage } from 'openpgp';
+import { UserError } from '../../constructs/user-error';
 import { recoveryShareName } from '../../stacks/names';
 import { type VaultClient, VaultRefusal } from '../clients/vault';
 import { printable } from '../output';
@@ -46,7 +47,7 @@ export interface Ceremony extends CeremonyTarget {
  * The record is written after each step, and the next run continues from it. Only this process has the root token. It revokes the token
  * before it ends. If it is killed, the next run finds and revokes the token.
  *
- * @throws Error that says how to continue.
+ * @throws UserError that says how to continue.
  */
 export async function holdCeremony(ceremony: Ceremony): Promise<CeremonyRecord> {
   const { vault, record, token } = ceremony;
@@ -55,7 +56,7 @@ export async function holdCeremony(ceremony: Ceremony): Promise<CeremonyRecord> 
   if (phase === 'new') return start(ceremony);
   await storeShares(ceremony);
   const found = token && (await lookUpSelf(vault, token));
-  if (!found || !(found.isRoot || record.read()!.configuredAt)) throw new Error(howToContinue(record.read()!));
+  if (!found || !(found.isRoot || record.read()!.configuredAt)) throw new UserError(howToContinue(record.read()!));
   if (found.isRoot) record.update({ rootAccessor: found.accessor });
   return finish(ceremony, token);
 }
@@ -100,7 +101,7 @@ async function start(ceremony: Ceremony): Promise<CeremonyRecord> {
     );
     const saved = record.read();
     const sentences = [(error as Error).message, revocation, ...(saved?.shares ? [howToContinue(saved)] : [])];
-    throw new Error(sentences.join('\n'), { cause: error });
+    throw new UserError(sentences.join('\n'), { cause: error });
   }
 }
 
@@ -115,13 +116,13 @@ async function storeShares(ceremony: Ceremony): Promise<void> {
       const { secret, sha256: version } = stored;
       const isStored = async () => (await store.version(secret)) === version;
       if (!(await isStored())) await store.write(secret, ciphertext!, version);
-      if (!(await isStored())) throw new Error(`The secret ${secret} does not have the share that was written.`);
+      if (!(await isStored())) throw new UserError(`The secret ${secret} does not have the share that was written.`);
       record.update({ shares: record.read()!.shares!.map((one) => (one.secret === secret ? stored : one)) });
     }
   });
 }
 
-/** @throws Error if a share is encrypted for anyone but its holder. */
+/** @throws UserError if a share is encrypted for anyone but its holder. */
 export async function checkRecipient({
   holder,
   encryptionKeyIds,
@@ -130,7 +131,7 @@ export async function checkRecipient({
   const message = await readMessage({ binaryMessage: Buffer.from(ciphertext, 'base64') });
   const recipients = message.getEncryptionKeyIDs().map((id) => id.toHex());
   if (recipients.length === 1 && encryptionKeyIds.includes(recipients[0]!)) return;
-  throw new Error(
+  throw new UserError(
     `Vault encrypted the share of '${holder}' for the key ${recipients.join(', ')}, not for ${encryptionKeyIds.join(' or ')}.`,
   );
 }
@@ -183,7 +184,7 @@ export async function untilActive(vault: VaultClient, seconds = 60): Promise<str
     return found.state === 'active' ? found : `it is ${found.state}`;
   }, seconds);
   if (typeof health !== 'string') return health.clusterId!;
-  throw new Error(`Vault was not active ${seconds} s after its initialization (${health}). Look at its log.`);
+  throw new UserError(`Vault was not active ${seconds} s after its initialization (${health}). Look at its log.`);
 }
 
 export function sha256(text: string): string {

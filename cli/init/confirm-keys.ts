@@ -1,3 +1,4 @@
+import { UserError } from '../../constructs/user-error';
 import { table } from '../output';
 import { ask } from '../prompt';
 import type { Holder } from './holder-keys';
@@ -7,12 +8,12 @@ export function keyTable(holders: readonly Holder[]): string {
   return table(['holder', 'fingerprint', 'key of'], rows);
 }
 
-/** @param purpose Completes "type … to …". @throws Error if the name of the environment is not typed. */
+/** @param purpose Completes "type … to …". @throws UserError if the name of the environment is not typed. */
 export async function confirmKeys(name: string, threshold: number, purpose: string): Promise<void> {
   if (!process.stdin.isTTY) {
-    throw new Error('There is no terminal to confirm at. Compare the fingerprints first, and then add --yes.');
+    throw new UserError('There is no terminal to confirm at. Compare the fingerprints first, and then add --yes.');
   }
   console.error(`${threshold} of these holders can generate a root token. Compare each fingerprint with its holder.`);
   const answer = await ask(`If all are correct, type ${name} to ${purpose}: `);
-  if (answer !== name) throw new Error('Not confirmed. Nothing was changed.');
+  if (answer !== name) throw new UserError('Not confirmed. Nothing was changed.');
 }

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { config, type Key, readKeys } from 'openpgp';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 
 /** A holder of a recovery share, with an OpenPGP key that was checked. */
 export interface Holder {
@@ -18,7 +19,7 @@ export interface Holder {
 /**
  * Reads the key of each holder from `<fingerprint>.asc` in `folder`, or from `<name>.asc` if the environment names no fingerprint.
  *
- * @throws Error with one line for each holder without a usable key.
+ * @throws UserError with one line for each holder without a usable key.
  */
 export async function readHolders(
   { holders }: NonNullable<Environment['recovery']>,
@@ -33,7 +34,7 @@ export async function readHolders(
       mistakes.push((error as Error).message);
     }
   }
-  if (mistakes.length > 0) throw new Error(mistakes.join('\n'));
+  if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
   return found;
 }
 
@@ -42,7 +43,7 @@ function readKey(name: string, folder: string, key: string): string {
   try {
     return readFileSync(file, 'utf8');
   } catch {
-    throw new Error(
+    throw new UserError(
       `${name}: the file ${file} cannot be read. Ask the holder for the output of gpg --armor --export ${key}, and save it there.`,
     );
   }
@@ -50,11 +51,11 @@ function readKey(name: string, folder: string, key: string): string {
 
 /**
  * @param armored One armored public key.
- * @throws Error that says why a share cannot be encrypted with the key.
+ * @throws UserError that says why a share cannot be encrypted with the key.
  */
 export async function checkKey(name: string, fingerprint: string | undefined, armored: string): Promise<Holder> {
   const refuse = (reason: string): never => {
-    throw new Error(`${name}: the key ${fingerprint ?? ''} ${reason}`);
+    throw new UserError(`${name}: the key ${fingerprint ?? ''} ${reason}`);
   };
   const [key, ...others] = await readKeys({ armoredKeys: armored }).catch(() =>
     refuse('is not an armored OpenPGP key. Export it again with gpg --armor --export.'),

@@ -1,8 +1,10 @@
 import { dirname, join } from 'node:path';
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
-import type { Environment } from '../../environments/environment';
-import { refusePlaceholders } from '../../environments/placeholders';
+import type { Environment } from '../../config/environment';
+import { refusePlaceholders } from '../../config/placeholders';
+import { UserError } from '../../constructs/user-error';
 import { recoveryKeyAlias, recoveryShareName, unsealKeyAlias } from '../../stacks/names';
+import { inProject, loadProject } from '../../synth/load-project';
 import { synthesizeOne } from '../../synth/synthesize';
 import { awsAccess, awsAccessAs, awsRefusal, callerIn } from '../clients/aws';
 import { Child } from '../clients/process';
@@ -35,13 +37,15 @@ export async function init(name: string, options: InitOptions): Promise<void> {
   const { environment, stacks, write } = synthesizeOne(name);
   const { recovery } = environment;
   if (!recovery) {
-    throw new Error(`${name}: recovery is not set, so nobody would get the recovery shares. Name their holders there.`);
+    throw new UserError(
+      `${name}: recovery is not set, so nobody would get the recovery shares. Name their holders there.`,
+    );
   }
-  refusePlaceholders(environment);
+  refusePlaceholders(environment, loadProject().organization);
   const { address, ca, token } = locate(stacks);
   // Without the caller's token, which only the calls that need one get.
   const vault = new VaultClient(address, ca);
-  const record = new RecordFile(options.record ?? `.strongroom/ceremony/${name}.json`);
+  const record = new RecordFile(options.record ?? inProject(`.strongroom/ceremony/${name}.json`));
   const store = new ShareStore(awsAccessAs(environment, recovery.ceremonyRoleArn));
   const vaultStack = stacks.find(({ part }) => part === 'vault')!;
   let emptyState = async () => {};
@@ -53,12 +57,14 @@ export async function init(name: string, options: InitOptions): Promise<void> {
   const names = Object.keys(recovery.holders).map((holder) => ({ name: holder }));
   const phase = await phaseOf({ ...target, holders: names }, options.startOver);
   if (options.startOver && phase !== 'new') {
-    throw new Error(`--start-over is only for a Vault that is not initialized. The Vault of ${name} is.`);
+    throw new UserError(`--start-over is only for a Vault that is not initialized. The Vault of ${name} is.`);
   }
   const { arn } = await callerIn(environment);
   const login = findLogin(environment, vaultStack, arn);
   if ('reason' in login && phase !== 'ended' && !options.acceptUnprovenLogin && !record.read()?.login) {
-    throw new Error(`No login to Vault can be tested: ${login.reason}. Or accept this with --accept-unproven-login.`);
+    throw new UserError(
+      `No login to Vault can be tested: ${login.reason}. Or accept this with --accept-unproven-login.`,
+    );
   }
   const holders = phase === 'new' ? await checkHolders(environment, store, options) : [];
   write();
@@ -66,7 +72,7 @@ export async function init(name: string, options: InitOptions): Promise<void> {
   // Shows problems with identity providers, the registry and the state before there is a root token.
   if (!isConfigured) {
     const wrong = await wrongIssuers([vaultStack]);
-    if (wrong.length > 0) throw new Error(`Vault would refuse these identity providers: ${wrong.join('; ')}.`);
+    if (wrong.length > 0) throw new UserError(`Vault would refuse these identity providers: ${wrong.join('; ')}.`);
     if (phase === 'new') emptyState = await refuseForeignState(environment, vaultStack.name, options.startOver);
     await terraformFor(address, record).init(vaultStack);
   }
@@ -103,7 +109,7 @@ export async function init(name: string, options: InitOptions): Promise<void> {
   else report(ended, record.path);
   if (foreign.length > 0) {
     const found = foreign.map((one) => `\n- ${one}`).join('');
-    throw new Error(
+    throw new UserError(
       `Vault has what its stack does not declare. Find out who created it, and delete it before Vault gets secrets:${found}`,
     );
   }
@@ -119,26 +125,26 @@ async function checkHolders(
   const holders = await readHolders(recovery!, keys);
   const unsealKey = await enabledKey(environment, unsealKeyAlias(name));
   if (unsealKey === (await enabledKey(environment, recoveryKeyAlias(name)))) {
-    throw new Error(`The KMS key ${unsealKey} unseals Vault, and also encrypts its recovery shares. Use two keys.`);
+    throw new UserError(`The KMS key ${unsealKey} unseals Vault, and also encrypts its recovery shares. Use two keys.`);
   }
   for (const { name: holder } of holders) {
     const secret = recoveryShareName(name, holder);
     if (!(await store.version(secret)) || startOver) continue;
-    throw new Error(`The secret ${secret} already has a share. If its Vault no longer exists, add --start-over.`);
+    throw new UserError(`The secret ${secret} already has a share. If its Vault no longer exists, add --start-over.`);
   }
   return holders;
 }
 
-/** @returns the ARN of the key @throws Error if it does not exist, or cannot be used. */
+/** @returns the ARN of the key @throws UserError if it does not exist, or cannot be used. */
 async function enabledKey(environment: Environment, alias: string): Promise<string> {
   const { KeyMetadata: key } = await new KMSClient(awsAccess(environment))
     .send(new DescribeKeyCommand({ KeyId: `alias/${alias}` }))
     .catch((error: Error) => {
       if (error.name !== 'NotFoundException') throw awsRefusal(`The KMS key ${alias} cannot be looked up`, error);
-      throw new Error(`The KMS key ${alias} does not exist. Apply the seal stack first.`);
+      throw new UserError(`The KMS key ${alias} does not exist. Apply the seal stack first.`);
     });
   if (key?.KeyState === 'Enabled' && key.Arn) return key.Arn;
-  throw new Error(`The KMS key ${alias} is in the state ${key?.KeyState}. Enable it first.`);
+  throw new UserError(`The KMS key ${alias} is in the state ${key?.KeyState}. Enable it first.`);
 }
 
 function showSteps(phase: Phase, holders: readonly Holder[], json = false): void {

@@ -1,5 +1,6 @@
 import { GetCallerIdentityCommand, STSClient, type STSClientConfig } from '@aws-sdk/client-sts';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { References } from '../../synth/references';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Block, texts } from '../../synth/terraform-json';
@@ -60,7 +61,7 @@ export function findLogin(
  * change of IAM.
  *
  * @returns the role and the path of the login
- * @throws Error if Vault refuses the login, or the token has other policies.
+ * @throws UserError if Vault refuses the login, or the token has other policies.
  */
 export async function proveLogin(vault: VaultClient, { path, role, credentials }: Login, seconds = 9): Promise<string> {
   const result = await poll(
@@ -74,7 +75,7 @@ export async function proveLogin(vault: VaultClient, { path, role, credentials }
     3,
   );
   if (typeof result !== 'string') return `${role} by ${path}`;
-  throw new Error(`The login as ${role} failed: ${result}`);
+  throw new UserError(`The login as ${role} failed: ${result}`);
 }
 
 /**

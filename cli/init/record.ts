@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
+import { UserError } from '../../constructs/user-error';
 import { recoveryShareName } from '../../stacks/names';
 import type { VaultClient } from '../clients/vault';
 import { readHealth } from '../clients/vault-connection';
@@ -53,7 +54,7 @@ export class RecordFile {
     try {
       return schema.parse(JSON.parse(readFileSync(this.path, 'utf8')));
     } catch {
-      throw new Error(`${this.path} is not the record of a ceremony. Name another file with --record.`);
+      throw new UserError(`${this.path} is not the record of a ceremony. Name another file with --record.`);
     }
   }
 
@@ -95,7 +96,7 @@ export type Phase = 'new' | 'begun' | 'ended';
  * Compares Vault with the record of its ceremony.
  *
  * @param startOver Accept the record of a Vault that no longer exists.
- * @throws Error if the record belongs to another Vault or is missing, or if nobody has the shares of this Vault.
+ * @throws UserError if the record belongs to another Vault or is missing, or if nobody has the shares of this Vault.
  */
 export async function phaseOf(target: CeremonyTarget, startOver = false): Promise<Phase> {
   const { environment, vault, store, holders } = target;
@@ -104,23 +105,23 @@ export async function phaseOf(target: CeremonyTarget, startOver = false): Promis
   const { state, clusterId } = await readHealth(vault);
   const place = `Vault at ${vault.address}`;
   if (record && record.environment !== environment) {
-    throw new Error(
+    throw new UserError(
       `${path} is the record of '${record.environment}', not of '${environment}'. Name another file with --record.`,
     );
   }
   if (state === 'not initialized') {
     const seal = await vault.expect('GET', 'sys/seal-status');
     if (!seal.recovery_seal) {
-      throw new Error(`${place} has the seal '${printable(seal.type)}'. Configure automatic unsealing.`);
+      throw new UserError(`${place} has the seal '${printable(seal.type)}'. Configure automatic unsealing.`);
     }
     if (!record?.shares || startOver) return 'new';
-    throw new Error(
+    throw new UserError(
       `${place} is not initialized, but ${path} is the record of a Vault that was, on ${record.begunAt}. ` +
         `If that one no longer exists, create new shares for all holders: npx strongroom init ${environment} --start-over`,
     );
   }
   if (!record) {
-    throw new Error(
+    throw new UserError(
       `${place} is already initialized, but its record ${path} does not exist. ` +
         'If the ceremony started on another machine, copy its record here, or name it with --record.',
     );
@@ -129,19 +130,19 @@ export async function phaseOf(target: CeremonyTarget, startOver = false): Promis
     for (const { name } of holders) {
       const secret = recoveryShareName(environment, name);
       if (!(await store.version(secret))) continue;
-      throw new Error(
+      throw new UserError(
         `${place} was initialized from another machine: the secret ${secret} already has a share. Copy the record from there, ` +
           'or name it with --record. If there is none, and the share belongs to a Vault that no longer exists, delete the data of this one, ' +
           `and run npx strongroom init ${environment} --start-over.`,
       );
     }
-    throw new Error(
+    throw new UserError(
       `${place} is initialized, but its answer was lost, so that nobody has its shares or its root token. It is empty. ` +
         `Delete its data, and run npx strongroom init ${environment} again.`,
     );
   }
   if (record.clusterId && clusterId && record.clusterId !== clusterId) {
-    throw new Error(
+    throw new UserError(
       `${path} is the record of another Vault than the one at ${vault.address}. Name the right one with --record.`,
     );
   }

@@ -6,6 +6,7 @@ import {
   type SecretsManagerClientConfig,
   UpdateSecretVersionStageCommand,
 } from '@aws-sdk/client-secrets-manager';
+import { UserError } from '../../constructs/user-error';
 import { awsRefusal } from '../clients/aws';
 
 /** Version that is written before the ceremony, to test the permission to write. For the same id, AWS accepts only the same text. */
@@ -27,7 +28,7 @@ export class ShareStore {
     this.client = new SecretsManagerClient(config);
   }
 
-  /** Version id of the share in a secret, if there is one. @throws Error if the secret does not exist, or will be deleted. */
+  /** Version id of the share in a secret, if there is one. @throws UserError if the secret does not exist, or will be deleted. */
   async version(secret: string, stage: Stage = 'AWSCURRENT'): Promise<string | undefined> {
     const version = await this.find(secret, stage);
     return version === PROBE ? undefined : version;
@@ -37,7 +38,7 @@ export class ShareStore {
     const { VersionIdsToStages = {}, DeletedDate } = await this.client
       .send(new DescribeSecretCommand({ SecretId: secret }))
       .catch(refusal(secret, 'looked up'));
-    if (DeletedDate) throw new Error(`The secret ${secret} is scheduled for deletion. Restore it first.`);
+    if (DeletedDate) throw new UserError(`The secret ${secret} is scheduled for deletion. Restore it first.`);
     return Object.keys(VersionIdsToStages).find((version) => VersionIdsToStages[version]?.includes(stage));
   }
 
@@ -77,7 +78,7 @@ export class ShareStore {
       .catch(refusal(secret, 'written'));
   }
 
-  /** @returns the ciphertext in base64, and its version id @throws Error if there is no share, or the caller is not its holder. */
+  /** @returns the ciphertext in base64, and its version id @throws UserError if there is no share, or the caller is not its holder. */
   async read(
     secret: string,
     stage: Stage = 'AWSCURRENT',
@@ -90,13 +91,13 @@ export class ShareStore {
         return isEmpty ? { SecretString: undefined, VersionId: undefined } : refusal(secret, 'read')(error);
       });
     if (SecretString && VersionId && VersionId !== PROBE) return { ciphertext: SecretString, version: VersionId };
-    throw new Error(`The secret ${secret} has no share yet. strongroom init writes it.`);
+    throw new UserError(`The secret ${secret} has no share yet. strongroom init writes it.`);
   }
 }
 
 function refusal(secret: string, action: string) {
   return (error: Error): never => {
     if (error.name !== 'ResourceNotFoundException') throw awsRefusal(`The secret ${secret} cannot be ${action}`, error);
-    throw new Error(`The secret ${secret} does not exist. Apply the seal stack first.`);
+    throw new UserError(`The secret ${secret} does not exist. Apply the seal stack first.`);
   };
 }

@@ -1,7 +1,7 @@
-import { loginsOf } from '../../access/logins';
-import { mountsOf } from '../../access/mounts';
-import { policiesOf } from '../../access/principals';
-import { builtInPolicies } from '../../compliance/declared';
+import { loginsOf } from '../../checks/access/logins';
+import { mountsOf } from '../../checks/access/mounts';
+import { policiesOf } from '../../checks/access/principals';
+import { builtInPolicies } from '../../constructs/compliance/declared';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { VaultClient } from '../clients/vault';
 import { printable } from '../output';

@@ -1,5 +1,6 @@
 import { DeleteObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { stateBucket, stateKey } from '../../stacks/names';
 import { stateEncryption, storedState, urlOf, writeState } from '../bootstrap/state-store';
 import { awsAccess, awsRefusal } from '../clients/aws';
@@ -8,7 +9,7 @@ import { counted } from '../output';
 /**
  * Locks the state of a stack as Terraform does, and unlocks it. This proves that the caller can write there, and encrypt with its key.
  *
- * @throws Error if the caller cannot, or the state is locked.
+ * @throws UserError if the caller cannot, or the state is locked.
  */
 export async function proveState(environment: Environment, stack: string): Promise<void> {
   const s3 = new S3Client(awsAccess(environment));
@@ -26,7 +27,7 @@ export async function proveState(environment: Environment, stack: string): Promi
   });
   await s3.send(put).catch((error: Error) => {
     if (error.name !== 'PreconditionFailed') throw awsRefusal(`Cannot lock the state of ${stack}`, error);
-    throw new Error(
+    throw new UserError(
       `The state of ${stack} is locked. Wait until the other run has ended. npx strongroom doctor shows it.`,
     );
   });
@@ -40,7 +41,7 @@ export async function proveState(environment: Environment, stack: string): Promi
  *
  * @param startOver Accept the state of a Vault that no longer exists.
  * @returns empties the state. The bucket keeps the old version
- * @throws Error if the state has resources.
+ * @throws UserError if the state has resources.
  */
 export async function refuseForeignState(
   environment: Environment,
@@ -50,7 +51,7 @@ export async function refuseForeignState(
   const { state } = await storedState(environment, stack);
   if (!state || state.resources.length === 0) return async () => {};
   if (!startOver) {
-    throw new Error(
+    throw new UserError(
       `Vault is new, but its state ${urlOf(environment, stack)} has ${counted(state.resources.length, 'resource')}. If they belong to a ` +
         'Vault that no longer exists, add --start-over, which empties the state. Otherwise, find out who wrote it.',
     );

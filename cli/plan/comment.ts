@@ -1,3 +1,4 @@
+import { UserError } from '../../constructs/user-error';
 import type { Review } from './review';
 import { afterwards, commands, decisions, details, gaps, headline, rows, type Section, where } from './words';
 
@@ -33,7 +34,7 @@ export function comment(review: Review): string {
   );
   const room = LIMIT - Buffer.byteLength(head) - 200;
   if (room < 0)
-    throw new Error('The decisions alone are too long for a comment. Plan fewer environments or stacks at once.');
+    throw new UserError('The decisions alone are too long for a comment. Plan fewer environments or stacks at once.');
   let used = 0;
   const fitting = folded.filter((text) => {
     used += Buffer.byteLength(text) + 2;

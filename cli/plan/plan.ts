@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { loadEnvironments } from '../../environments';
+import { suggestion } from '../../constructs/suggestion';
+import { UserError } from '../../constructs/user-error';
 import { defaultBranch, stacksAt } from '../../synth/base-branch';
-import { suggestion } from '../../synth/suggestion';
-import { environmentNamed, type Synthesis, synthesize } from '../../synth/synthesize';
+import { loadProject } from '../../synth/load-project';
+import { environmentNamed, synthesize } from '../../synth/synthesize';
+import type { Synthesis } from '../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { callerIn, hasCredentials } from '../clients/aws';
 import { logFolder, type Terraform, terraformVersion } from '../clients/terraform';
@@ -29,11 +31,11 @@ interface PlanOptions {
 /** @param names Environments and stacks, such as `dev network`. Empty for all environments that are not disposable. */
 export async function plan(names: readonly string[], options: PlanOptions): Promise<void> {
   const { json, save, since } = options;
-  if (json && options.comment) throw new Error('--json and --comment cannot be used together. Choose one.');
+  if (json && options.comment) throw new UserError('--json and --comment cannot be used together. Choose one.');
   if (since !== undefined && (save || options.base !== undefined))
-    throw new Error('--since cannot be used with --save or --base. Choose one.');
+    throw new UserError('--since cannot be used with --save or --base. Choose one.');
   if (save && options.base !== undefined)
-    throw new Error('--save needs plans of Terraform, which --base does not make.');
+    throw new UserError('--save needs plans of Terraform, which --base does not make.');
   const commit = save ? currentCommit() : undefined;
   const synthesis = synthesizeFor(names);
   // The stack `bootstrap` has a command of its own. Without credentials, it is compared like the others.
@@ -50,7 +52,7 @@ export async function plan(names: readonly string[], options: PlanOptions): Prom
 
 /** Synthesizes all environments, or the only one that the names mean. */
 function synthesizeFor(names: readonly string[]): Synthesis {
-  const environments = loadEnvironments();
+  const environments = loadProject().environments;
   const isIn = (environment: string) => (name: string) => `${name}-`.startsWith(`${environment}-`);
   const [environment, ...others] = environments.map(({ name }) => name).filter((name) => names.some(isIn(name)));
   const isOnly = environment && others.length === 0 && (names.includes(environment) || names.every(isIn(environment)));
@@ -73,14 +75,14 @@ function select(
     const all = existing.map(({ name }) => name);
     const known = [...all, ...stacks.flatMap(({ name, part }) => [name, part])];
     const others = `Use ${all.join(', ')}, or a stack such as dev-network.`;
-    throw new Error(`There is no environment or stack '${unknown}'. ${suggestion(unknown, known, others)}`);
+    throw new UserError(`There is no environment or stack '${unknown}'. ${suggestion(unknown, known, others)}`);
   }
   const bootstrap = stacks.find(
     ({ name, part }) => part === 'bootstrap' && (full.includes(name) || parts.includes(part)),
   );
   if (bootstrap && !withBootstrap) {
     const { name, environment } = bootstrap;
-    throw new Error(`${name} has a command of its own: npx strongroom bootstrap ${environment.name} --plan.`);
+    throw new UserError(`${name} has a command of its own: npx strongroom bootstrap ${environment.name} --plan.`);
   }
   return stacks.filter(({ name, part, environment }) => {
     if (part === 'bootstrap' && !withBootstrap) return false;
@@ -142,7 +144,7 @@ async function planned(
       if (saveAs) files.set(stack.name, readFileSync(file));
     });
     outcomes.set(stack.name, outcome);
-    if ('problem' in outcome) throw new Error(`${stack.name}: ${outcome.problem}`);
+    if ('problem' in outcome) throw new UserError(`${stack.name}: ${outcome.problem}`);
     return 'waitsFor' in outcome ? `after ${outcome.waitsFor.join(', ')}` : undefined;
   });
   if (saveAs && !done) console.error('Nothing was saved, because not all stacks could be planned.');

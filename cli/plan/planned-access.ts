@@ -1,4 +1,4 @@
-import { type AccessChange, accessChange } from '../../access/gains';
+import { type AccessChange, accessChange } from '../../checks/access/gains';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
 import type { Plan, ResourceChange } from '../clients/terraform';

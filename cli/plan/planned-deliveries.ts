@@ -1,4 +1,5 @@
-import { type Copy, copiesOf } from '../../access/copies';
+import { type Copy, copiesOf } from '../../checks/access/copies';
+import { UserError } from '../../constructs/user-error';
 import { customResources } from '../../synth/custom-resources';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Block, blocks } from '../../synth/terraform-json';
@@ -39,6 +40,6 @@ const copyFact = ({ namespace, secret, path, fields, by }: Copy) =>
 
 function deletionFact({ kind, metadata }: Block) {
   const [{ namespace = 'cluster', name } = {}] = blocks(metadata);
-  if (!/^\w+ [a-z\d-]+ [a-z\d.-]+$/.test(`${kind} ${namespace} ${name}`)) throw new Error('not a name');
+  if (!/^\w+ [a-z\d-]+ [a-z\d.-]+$/.test(`${kind} ${namespace} ${name}`)) throw new UserError('not a name');
   return [`${namespace}/${name}`, `${kind} is deleted`] as const;
 }

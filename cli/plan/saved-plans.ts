@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { GetObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { planBucket } from '../../stacks/names';
 import { stateEncryption } from '../bootstrap/state-store';
 import { awsAccess, awsRefusal } from '../clients/aws';
@@ -38,7 +39,7 @@ export async function savePlans(environment: Environment, commit: string, files:
  * Reads the plans of a commit.
  *
  * @param digest Of the plans that were reviewed. @default - any plans of the commit
- * @throws Error if there are none, they have another digest, or this Terraform cannot apply them.
+ * @throws UserError if there are none, they have another digest, or this Terraform cannot apply them.
  */
 export async function readPlans(environment: Environment, commit: string, digest?: string): Promise<PlanFiles> {
   const object = placeOf(environment, commit);
@@ -48,16 +49,16 @@ export async function readPlans(environment: Environment, commit: string, digest
     .then(({ Body }) => Body!.transformToString())
     .catch((error: Error) => {
       if (error.name !== 'NoSuchKey') throw awsRefusal(`Cannot read plans in the bucket ${object.Bucket}`, error);
-      throw new Error(`${environment.name} has no saved plans of the commit ${commit.slice(0, 7)}. ${again}`);
+      throw new UserError(`${environment.name} has no saved plans of the commit ${commit.slice(0, 7)}. ${again}`);
     });
   if (digest !== undefined && digestOf(text) !== digest) {
-    throw new Error(`${environment.name}: the plans were saved again after the review of ${digest}. ${again}`);
+    throw new UserError(`${environment.name}: the plans were saved again after the review of ${digest}. ${again}`);
   }
   const saved = parsed(text);
-  if (!saved) throw new Error(`${environment.name}: the saved plans are incomplete. ${again}`);
+  if (!saved) throw new UserError(`${environment.name}: the saved plans are incomplete. ${again}`);
   const version = await terraformVersion();
   if (saved.terraform !== version) {
-    throw new Error(
+    throw new UserError(
       `${environment.name}: the plans were saved by Terraform ${saved.terraform}, and this is ${version}. Use that version.`,
     );
   }
@@ -85,11 +86,11 @@ function placeOf(environment: Environment, commit: string) {
   };
 }
 
-/** Commit of the checkout. @throws Error if files differ from the commit: nobody could review them. */
+/** Commit of the checkout. @throws UserError if files differ from the commit: nobody could review them. */
 export function currentCommit(): string {
-  const git = (...args: readonly string[]) => execFileSync('git', args, { cwd: __dirname, encoding: 'utf8' }).trim();
+  const git = (...args: readonly string[]) => execFileSync('git', args, { encoding: 'utf8' }).trim();
   const [changed] = git('status', '--porcelain', '--untracked-files=no').split('\n');
   if (changed)
-    throw new Error(`Saved plans belong to a commit, but there are changes (${changed}). Commit them first.`);
+    throw new UserError(`Saved plans belong to a commit, but there are changes (${changed}). Commit them first.`);
   return git('rev-parse', 'HEAD');
 }

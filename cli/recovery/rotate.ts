@@ -1,4 +1,5 @@
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { synthesizeOne } from '../../synth/synthesize';
 import { awsAccessAs } from '../clients/aws';
 import type { VaultClient } from '../clients/vault';
@@ -21,7 +22,7 @@ interface RotateOptions {
 export async function rotate(name: string, { keys, share, startOver, yes }: RotateOptions): Promise<void> {
   const { environment, stacks } = synthesizeOne(name);
   const { recovery } = environment;
-  if (!recovery) throw new Error(`${name}: recovery is not set. Name the holders of the recovery shares there.`);
+  if (!recovery) throw new UserError(`${name}: recovery is not set. Name the holders of the recovery shares there.`);
   const { vault } = reach(stacks);
   await checkUnsealed(vault);
   if (share) return giveOwnShare(environment, vault, share);
@@ -71,18 +72,20 @@ async function giveOwnShare(environment: Environment, vault: VaultClient, nonce:
   if (!isNew) refuseOtherKeys(environment, attempt);
   const progress = await attempt.progress();
   if (progress && progress.needed - progress.given === 1) {
-    throw new Error('Only the last share is missing. Type it where the rotation was started: Vault answers it there.');
+    throw new UserError(
+      'Only the last share is missing. Type it where the rotation was started: Vault answers it there.',
+    );
   }
   const { given, needed } = await attempt.give(await askHidden(`Type your ${isNew ? 'new' : 'old'} share (hidden): `));
   console.log(`${given} of ${needed} shares are given.`);
 }
 
-/** Whoever started a rotation with keys of their own would get all new shares. @throws Error unless the keys are those of the environment. */
+/** Whoever started a rotation with keys of their own would get all new shares. @throws UserError unless the keys are those of the environment. */
 function refuseOtherKeys({ name, recovery }: Environment, { fingerprints }: ShareAttempt): void {
   const holders = Object.values(recovery!.holders).map(({ fingerprint }) => fingerprint);
   // Only disposable environments have holders without a fingerprint.
   if (holders.includes(undefined) || [...holders].sort().join() === [...fingerprints].sort().join()) return;
-  throw new Error(
+  throw new UserError(
     `The new shares are not encrypted for the holders of ${name}. Update your copy of its file. If it is up to date, do not give your share.`,
   );
 }

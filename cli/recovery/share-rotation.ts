@@ -1,3 +1,4 @@
+import { UserError } from '../../constructs/user-error';
 import { recoveryShareName } from '../../stacks/names';
 import type { VaultClient } from '../clients/vault';
 import { checkRecipient, sha256 } from '../init/ceremony';
@@ -21,14 +22,14 @@ export interface ShareRotation {
  * Replaces all recovery shares. The old ones stay valid until enough holders have given their new ones, which proves that they can decrypt
  * them. So an interrupted rotation can start again at any time.
  *
- * @throws Error that says which shares are valid.
+ * @throws UserError that says which shares are valid.
  */
 export async function rotateShares(rotation: ShareRotation): Promise<void> {
   const { environment, vault, store, holders, collect } = rotation;
   const attempt = await start(rotation);
   try {
     const answer = await collect(attempt, 'old');
-    if (!answer) throw new Error('The attempt was cancelled, or Vault has a new leader.');
+    if (!answer) throw new UserError('The attempt was cancelled, or Vault has a new leader.');
     const shares = holders.map(({ name, encryptionKeyIds }, index) => ({
       ...{ holder: name, encryptionKeyIds, secret: recoveryShareName(environment, name) },
       // Vault answers in the order of the keys.
@@ -39,14 +40,14 @@ export async function rotateShares(rotation: ShareRotation): Promise<void> {
       const version = sha256(ciphertext);
       await store.write(secret, ciphertext, version, 'AWSPENDING');
       if ((await store.version(secret, 'AWSPENDING')) === version) continue;
-      throw new Error(`The secret ${secret} does not have the share that was written.`);
+      throw new UserError(`The secret ${secret} does not have the share that was written.`);
     }
     // After a wrong share, Vault discards all new ones, and continues with another nonce.
     while (!(await collect(await ShareAttempt.join(vault, verifiesNewShares), 'new')));
   } catch (error) {
     const isCancelled = await attempt.cancel().catch(() => false);
     const { message } = error as Error;
-    throw new Error(
+    throw new UserError(
       isCancelled
         ? `${message} The old shares stay valid.`
         : `${message} If Vault got the last new share, the new shares are valid, otherwise the old ones. Run this command again.`,
@@ -73,7 +74,7 @@ export async function finishRotation(rotation: ShareRotation): Promise<void> {
   const attempt = await start(rotation);
   try {
     if (!(await rotation.collect(attempt, 'new')))
-      throw new Error('The attempt was cancelled, or Vault has a new leader.');
+      throw new UserError('The attempt was cancelled, or Vault has a new leader.');
   } finally {
     await attempt.cancel();
   }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { armor, decrypt, decryptKey, enums, readMessage, readPrivateKey } from 'openpgp';
+import { UserError } from '../../constructs/user-error';
 import { recoveryShareName } from '../../stacks/names';
 import { synthesizeOne } from '../../synth/synthesize';
 import { awsAccessAs } from '../clients/aws';
@@ -21,14 +22,14 @@ interface VerifyOptions {
 export async function verify(name: string, options: VerifyOptions): Promise<void> {
   const { holder, key, ciphertext, shareFromStdin } = options;
   if ([key, ciphertext, shareFromStdin].filter(Boolean).length !== 1) {
-    throw new Error('Use exactly one of --key <file>, --ciphertext and --share-from-stdin.');
+    throw new UserError('Use exactly one of --key <file>, --ciphertext and --share-from-stdin.');
   }
   const { environment } = synthesizeOne(name);
   const holders = environment.recovery?.holders ?? {};
   const found = holders[holder];
   if (!found) {
     const names = Object.keys(holders).join(', ');
-    throw new Error(
+    throw new UserError(
       `${name} has no holder '${holder}'. ${names ? `Use one of ${names}.` : 'It has no holders at all.'}`,
     );
   }
@@ -41,7 +42,7 @@ export async function verify(name: string, options: VerifyOptions): Promise<void
   const store = new ShareStore(awsAccessAs(environment, found.readerRoleArn));
   const stored = await store.read(secret, options.new ? 'AWSPENDING' : 'AWSCURRENT');
   if (sha256(stored.ciphertext) !== stored.version) {
-    throw new Error(`The secret ${secret} was changed: it does not have the share that strongroom wrote.`);
+    throw new UserError(`The secret ${secret} was changed: it does not have the share that strongroom wrote.`);
   }
   if (!key) {
     const bytes = new Uint8Array(Buffer.from(stored.ciphertext, 'base64'));
@@ -58,7 +59,7 @@ function readKey(file: string): string {
   try {
     return readFileSync(file, 'utf8');
   } catch {
-    throw new Error(`--key: the file '${file}' cannot be read. Name the file with the armored private key.`);
+    throw new UserError(`--key: the file '${file}' cannot be read. Name the file with the armored private key.`);
   }
 }
 
@@ -67,7 +68,7 @@ function readKey(file: string): string {
  *
  * @param fingerprint Expected fingerprint of the key. @default - any key
  * @param askPassphrase Called if the key has a passphrase.
- * @throws Error if the key is another one, the passphrase is wrong, or the share cannot be decrypted.
+ * @throws UserError if the key is another one, the passphrase is wrong, or the share cannot be decrypted.
  */
 export async function checkDecryption(
   ciphertext: string,
@@ -76,23 +77,23 @@ export async function checkDecryption(
   askPassphrase: () => Promise<string>,
 ): Promise<void> {
   const locked = await readPrivateKey({ armoredKey }).catch(() => {
-    throw new Error('The file has no armored private key. Export it with gpg --armor --export-secret-keys.');
+    throw new UserError('The file has no armored private key. Export it with gpg --armor --export-secret-keys.');
   });
   const actual = locked.getFingerprint().toUpperCase();
   if (fingerprint && actual !== fingerprint) {
-    throw new Error(`The file has the key ${actual}, but the share is encrypted for ${fingerprint}. Use that key.`);
+    throw new UserError(`The file has the key ${actual}, but the share is encrypted for ${fingerprint}. Use that key.`);
   }
   const key = locked.isDecrypted()
     ? locked
     : await decryptKey({ privateKey: locked, passphrase: await askPassphrase() }).catch(() => {
-        throw new Error('The passphrase is wrong.');
+        throw new UserError('The passphrase is wrong.');
       });
   const message = await readMessage({ binaryMessage: Buffer.from(ciphertext, 'base64') }).catch(() => {
-    throw new Error('The secret does not have an encrypted share.');
+    throw new UserError('The secret does not have an encrypted share.');
   });
   const { data } = await decrypt({ message, decryptionKeys: key }).catch(() => {
     const recipients = message.getEncryptionKeyIDs().map((id) => id.toHex());
-    throw new Error(`The key ${actual} cannot decrypt the share, which is encrypted for ${recipients.join(', ')}.`);
+    throw new UserError(`The key ${actual} cannot decrypt the share, which is encrypted for ${recipients.join(', ')}.`);
   });
   checkShare(String(data));
 }

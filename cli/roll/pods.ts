@@ -1,5 +1,5 @@
+import { UserError } from '../../constructs/user-error';
 import { releaseName as name, podNames } from '../../constructs/vault-server/names';
-import { images } from '../../environments/versions';
 import { platform } from '../../stacks/names';
 import { type Kubectl, type KubernetesObject, type PortForward, trueCondition } from '../clients/kubectl';
 import { VaultClient } from '../clients/vault';
@@ -30,29 +30,33 @@ export interface PodsProps {
   /** PEM of the certificate authority. @default - the authorities that Node.js trusts */
   readonly ca?: string;
   readonly token: string;
+  /** Tag of the image that the environment deploys. */
+  readonly version: string;
   /** Time that a pod may take to become ready. A load balancer needs minutes to register it. @default 600 */
   readonly startSeconds?: number;
 }
 
 const { vaultNamespace: namespace } = platform;
 
-/** Returns the pods of Vault. @throws Error if their StatefulSet replaces them by itself, or deploys another version than ours. */
+/** Returns the pods of Vault. @throws UserError if their StatefulSet replaces them by itself, or deploys another version than ours. */
 export async function findPods(props: PodsProps): Promise<readonly VaultPod[]> {
   const statefulSet = await props.kubectl.get<StatefulSet>('-n', namespace, 'statefulset', name);
   const { spec, status, metadata } = statefulSet;
   const { type } = spec.updateStrategy;
   if (type !== 'OnDelete') {
-    throw new Error(`StatefulSet ${name} has the update strategy ${type}, which ignores the leader. Set OnDelete.`);
+    throw new UserError(`StatefulSet ${name} has the update strategy ${type}, which ignores the leader. Set OnDelete.`);
   }
   const { updateRevision: revision, observedGeneration } = status;
   if (!revision || observedGeneration !== metadata.generation) {
-    throw new Error(`Kubernetes has not processed the last change of StatefulSet ${name} yet. Try again in a moment.`);
+    throw new UserError(
+      `Kubernetes has not processed the last change of StatefulSet ${name} yet. Try again in a moment.`,
+    );
   }
-  const { tag } = images.vault;
+  const { version: tag } = props;
   const image = spec.template.spec.containers.find((container) => container.name === name)?.image ?? 'no image';
   if (!image.endsWith(`:${tag}`)) {
-    throw new Error(
-      `StatefulSet ${name} deploys ${image}, but environments/versions.ts has ${tag}. Deploy the stack vault-server first.`,
+    throw new UserError(
+      `StatefulSet ${name} deploys ${image}, but the program has ${tag}. Deploy the stack vault-server first.`,
     );
   }
   return podNames(spec.replicas).map((pod) => new VaultPod(pod, revision, props));
@@ -103,7 +107,7 @@ export class VaultPod implements RaftNode {
       1,
     );
     if (typeof ready !== 'string') return;
-    throw new Error(
+    throw new UserError(
       `Stopped: pod ${this.name} is not ready ${startSeconds} s after its restart (${ready}). ` +
         'Repair it, then run this command again. It continues with the pods that have not been restarted.',
     );

@@ -1,5 +1,6 @@
+import { versionsOf } from '../../config/versions-of';
 import { snapshotJobName } from '../../constructs/snapshots/snapshot-job';
-import { images } from '../../environments/versions';
+import { UserError } from '../../constructs/user-error';
 import { platform } from '../../stacks/names';
 import { synthesizeOne } from '../../synth/synthesize';
 import { type Kubectl, type KubernetesObject, kubectlOf, trueCondition } from '../clients/kubectl';
@@ -17,14 +18,14 @@ interface RollOptions {
 export async function roll(name: string, { dryRun, limit }: RollOptions): Promise<void> {
   const timeoutSeconds = Number(limit);
   if (!Number.isInteger(timeoutSeconds) || timeoutSeconds < 1) {
-    throw new Error(`--limit cannot be '${limit}'. Use a whole number of seconds, for example 180.`);
+    throw new UserError(`--limit cannot be '${limit}'. Use a whole number of seconds, for example 180.`);
   }
   const { environment, stacks } = synthesizeOne(name);
   const { ca, token } = locate(stacks);
-  if (!token) throw new Error('VAULT_TOKEN is not set. Log in to Vault as operator, and set it to your token.');
+  if (!token) throw new UserError('VAULT_TOKEN is not set. Log in to Vault as operator, and set it to your token.');
   const kubectl = await kubectlOf(environment);
-  const { tag: version } = images.vault;
-  const nodes = await findPods({ kubectl, token, ...(ca && { ca }) });
+  const { tag: version } = versionsOf(environment).images.vault;
+  const nodes = await findPods({ kubectl, token, version, ...(ca && { ca }) });
   const log = (line: string) => console.error(line);
   try {
     if (dryRun) {
@@ -49,7 +50,7 @@ const upToDate = 'All nodes run the deployed version and configuration.';
  *
  * @param log Receives the status every `logSeconds`.
  * @returns the name of the job.
- * @throws Error if the job fails, or takes longer than half an hour.
+ * @throws UserError if the job fails, or takes longer than half an hour.
  */
 export async function runSnapshotJob(kubectl: Kubectl, log: (line: string) => void, logSeconds = 30): Promise<string> {
   const { vaultNamespace: namespace } = platform;
@@ -70,9 +71,9 @@ export async function runSnapshotJob(kubectl: Kubectl, log: (line: string) => vo
     );
     if (typeof ended === 'string') log(`Waiting for job ${job}: ${ended}`);
     else if (ended.type === 'Complete') return job;
-    else throw new Error(`Nothing was restarted: the snapshot job ${job} failed: ${ended.message}.`);
+    else throw new UserError(`Nothing was restarted: the snapshot job ${job} failed: ${ended.message}.`);
   }
-  throw new Error(`Nothing was restarted: the snapshot job ${job} still runs after 30 min.`);
+  throw new UserError(`Nothing was restarted: the snapshot job ${job} still runs after 30 min.`);
 }
 
 interface Job extends KubernetesObject {

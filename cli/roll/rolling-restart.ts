@@ -1,3 +1,4 @@
+import { UserError } from '../../constructs/user-error';
 import { readAutopilot } from '../clients/autopilot';
 import type { VaultClient } from '../clients/vault';
 import { poll } from '../poll';
@@ -15,32 +16,32 @@ export interface RaftNode {
   restart(): Promise<void>;
 }
 
-/** Returns the health of each node. @throws Error if a node does not answer. */
+/** Returns the health of each node. @throws UserError if a node does not answer. */
 export function nodeHealth(nodes: readonly RaftNode[]) {
   return Promise.all(
     nodes.map(async (node) => {
       const answer = node.client().then((vault) => vault.health());
       const health = await answer.catch(({ message }: Error) => {
-        throw new Error(`${node.name} does not answer (${message})`);
+        throw new UserError(`${node.name} does not answer (${message})`);
       });
       return { node, ...health };
     }),
   );
 }
 
-/** Returns the health of a cluster. @throws Error if the cluster cannot lose a node now. */
+/** Returns the health of a cluster. @throws UserError if the cluster cannot lose a node now. */
 export async function clusterHealth(all: readonly RaftNode[]) {
   const nodes = await nodeHealth(all);
   const unavailable = nodes.find(({ state }) => state !== 'active' && state !== 'standby');
-  if (unavailable) throw new Error(`${unavailable.node.name} is ${unavailable.state}`);
+  if (unavailable) throw new UserError(`${unavailable.node.name} is ${unavailable.state}`);
   const leader = nodes.find(({ state }) => state === 'active')?.node;
-  if (!leader) throw new Error('the cluster has no leader');
+  if (!leader) throw new UserError('the cluster has no leader');
   const { healthy, failureTolerance, servers } = await readAutopilot(await leader.client());
   const unhealthy = servers.find((server) => !server.healthy)?.name ?? (healthy ? undefined : 'the cluster');
-  if (unhealthy) throw new Error(`autopilot reports that ${unhealthy} is unhealthy`);
+  if (unhealthy) throw new UserError(`autopilot reports that ${unhealthy} is unhealthy`);
   const nonVoter = all.find(({ name }) => !servers.some((server) => server.name === name && server.voter));
-  if (nonVoter) throw new Error(`${nonVoter.name} is not a voter`);
-  if (failureTolerance < 1) throw new Error('the failure tolerance is 0');
+  if (nonVoter) throw new UserError(`${nonVoter.name} is not a voter`);
+  if (failureTolerance < 1) throw new UserError('the failure tolerance is 0');
   return { nodes, leader, failureTolerance };
 }
 
@@ -49,7 +50,7 @@ export async function clusterHealth(all: readonly RaftNode[]) {
  *
  * The state of autopilot can be older than the restart. So the Raft index of the node is compared with the leader's too.
  *
- * @throws Error if the cluster cannot lose a node now, or the node has not received all data yet.
+ * @throws UserError if the cluster cannot lose a node now, or the node has not received all data yet.
  */
 export async function healthAfterRestart(nodes: readonly RaftNode[], restarted: RaftNode) {
   const health = await clusterHealth(nodes);
@@ -58,7 +59,7 @@ export async function healthAfterRestart(nodes: readonly RaftNode[], restarted: 
   const { raft_applied_index: target } = await leader.expect('GET', 'sys/leader');
   const { raft_applied_index: applied } = await node.expect('GET', 'sys/leader');
   if (applied >= target) return health;
-  throw new Error(`${restarted.name} is ${target - applied} Raft entries behind the leader`);
+  throw new UserError(`${restarted.name} is ${target - applied} Raft entries behind the leader`);
 }
 
 type PlanProps = Omit<RollingRestartProps, 'takeSnapshot'>;
@@ -79,17 +80,17 @@ async function settledHealth({ nodes, log, timeoutSeconds = 30 }: Omit<PlanProps
 /**
  * Returns the nodes to restart in their order, and the health of the cluster.
  *
- * @throws Error if the cluster cannot lose a node, or a node runs a newer version.
+ * @throws UserError if the cluster cannot lose a node, or a node runs a newer version.
  */
 export async function planRestart(props: PlanProps) {
   const { nodes, version } = props;
   const health = await settledHealth(props);
   if (typeof health === 'string') {
-    throw new Error(`Nothing was restarted: ${health}. Repair the cluster, then run this command again.`);
+    throw new UserError(`Nothing was restarted: ${health}. Repair the cluster, then run this command again.`);
   }
   const newer = health.nodes.find((node) => compareVersions(version, node.version) < 0);
   if (newer) {
-    throw new Error(
+    throw new UserError(
       `Nothing was restarted: ${newer.node.name} runs Vault ${newer.version}, but ${version} is deployed. ` +
         `An older version may not be able to read the data. Deploy ${newer.version} or newer.`,
     );
@@ -118,7 +119,7 @@ export interface RollingRestartProps {
  * No node is ever removed from the Raft cluster. It could not rejoin with its data (hashicorp/vault#31732).
  *
  * @returns the names of the restarted nodes.
- * @throws Error as {@link planRestart}, or if a node does not become healthy. No other node is restarted then.
+ * @throws UserError as {@link planRestart}, or if a node does not become healthy. No other node is restarted then.
  */
 export async function rollingRestart(props: RollingRestartProps): Promise<readonly string[]> {
   const { nodes, takeSnapshot, log, timeoutSeconds = 180 } = props;
@@ -128,7 +129,7 @@ export async function rollingRestart(props: RollingRestartProps): Promise<readon
   while (restarted.length < pending.length) {
     // The leader can change at any time.
     const health = await settledHealth({ nodes, log });
-    if (typeof health === 'string') throw new Error(`Stopped: ${health}. ${again}`);
+    if (typeof health === 'string') throw new UserError(`Stopped: ${health}. ${again}`);
     const left = pending.filter((node) => !restarted.includes(node));
     const next = left.find((node) => node !== health.leader) ?? health.leader;
     if (next === health.leader) await stepDown(nodes, next, log);
@@ -137,7 +138,7 @@ export async function rollingRestart(props: RollingRestartProps): Promise<readon
     await next.restart();
     const recovery = await poll(() => healthAfterRestart(nodes, next), timeoutSeconds);
     if (typeof recovery === 'string') {
-      throw new Error(`Stopped at ${next.name}: ${timeoutSeconds} s after its restart, ${recovery}. ${again}`);
+      throw new UserError(`Stopped at ${next.name}: ${timeoutSeconds} s after its restart, ${recovery}. ${again}`);
     }
     log(`${next.name}: healthy after ${((Date.now() - start) / 1000).toFixed(1)} s`);
     restarted.push(next);
@@ -157,7 +158,7 @@ async function stepDown(nodes: readonly RaftNode[], leader: RaftNode, log: (line
     return active?.node ?? 'the cluster has no other leader';
   }, 30);
   if (typeof successor === 'string') {
-    throw new Error(`Stopped at ${leader.name}: 30 s after its step-down, ${successor}. ${again}`);
+    throw new UserError(`Stopped at ${leader.name}: 30 s after its step-down, ${successor}. ${again}`);
   }
   log(`${leader.name}: stepped down, ${successor.name} is the leader`);
 }

@@ -1,3 +1,4 @@
+import { UserError } from '../../constructs/user-error';
 import { type VaultClient, VaultRefusal } from '../clients/vault';
 import { printable } from '../output';
 import { poll } from '../poll';
@@ -20,7 +21,7 @@ export class RootGeneration extends ShareAttempt {
     super(vault, generatesRoot, nonce);
   }
 
-  /** @throws Error if another attempt is in progress, or if Vault requires a login. */
+  /** @throws UserError if another attempt is in progress, or if Vault requires a login. */
   static async begin(vault: VaultClient): Promise<RootGeneration> {
     const { nonce, otp } = await ShareAttempt.start(vault, generatesRoot, {});
     return new RootGeneration(vault, nonce, otp);
@@ -32,24 +33,24 @@ export class RootGeneration extends ShareAttempt {
     return given;
   }
 
-  /** Sets {@link token}. @throws Error if the encoded token belongs to another attempt. */
+  /** Sets {@link token}. @throws UserError if the encoded token belongs to another attempt. */
   decode(encodedToken: string): void {
     const [bytes, pad] = [Buffer.from(encodedToken, 'base64'), Buffer.from(this.otp)];
     const token = Buffer.from(bytes.map((byte, index) => byte ^ (pad[index] ?? 0))).toString();
     if (bytes.length !== pad.length || !/^hvs\.\w+$/.test(token)) {
-      throw new Error('This is not the encoded token of this attempt.');
+      throw new UserError('This is not the encoded token of this attempt.');
     }
     this.token = token;
   }
 }
 
-/** @throws Error if the token is not valid. */
+/** @throws UserError if the token is not valid. */
 export async function lookUpSelf(
   vault: VaultClient,
   token: string,
 ): Promise<{ readonly accessor: string; readonly isRoot: boolean }> {
   const { status, body } = await vault.call('GET', 'auth/token/lookup-self', { token });
-  if (status !== 200) throw new Error(`The Vault token is not valid, or has expired (${status}).`);
+  if (status !== 200) throw new UserError(`The Vault token is not valid, or has expired (${status}).`);
   return { accessor: printable(body.data.accessor), isRoot: body.data.policies.includes('root') };
 }
 
@@ -88,7 +89,7 @@ export async function lookUpAccessor(vault: VaultClient, accessor: string, token
  * Revokes all root tokens, and verifies that none is valid any more.
  *
  * @param token A root token, which is revoked last, or one with the policy `break-glass` or `security`.
- * @throws Error if a root token is still valid.
+ * @throws UserError if a root token is still valid.
  */
 export async function revokeAllRootTokens(vault: VaultClient, token: string): Promise<void> {
   const own = await lookUpSelf(vault, token);
@@ -99,7 +100,7 @@ export async function revokeAllRootTokens(vault: VaultClient, token: string): Pr
     if (accessor === own.accessor || !found?.policies.includes('root')) continue;
     await vault.expect('POST', 'auth/token/revoke-accessor', { token, body: { accessor } });
     if (await lookUpAccessor(vault, accessor, token)) {
-      throw new Error(`The root token with the accessor ${printable(accessor)} is still valid.`);
+      throw new UserError(`The root token with the accessor ${printable(accessor)} is still valid.`);
     }
   }
   if (own.isRoot) await revokeSelf(vault, token);
@@ -108,7 +109,7 @@ export async function revokeAllRootTokens(vault: VaultClient, token: string): Pr
 /**
  * Revokes a root token that only this process has. Retries for a minute: when the process has ended, nobody can use the token to revoke it.
  *
- * @throws Error that says how to revoke the token, if it is still valid.
+ * @throws UserError that says how to revoke the token, if it is still valid.
  */
 export async function revokeRootToken(
   vault: VaultClient,
@@ -118,16 +119,16 @@ export async function revokeRootToken(
 ): Promise<void> {
   const result = await poll(() => revokeSelf(vault, token).then(() => ({})), seconds);
   if (typeof result !== 'string') return;
-  throw new Error(
+  throw new UserError(
     `The root token is STILL VALID: ${result} Log in as break-glass or security, and revoke it: ` +
       `vault token revoke -accessor ${accessor} (npx strongroom doctor lists the accessors of root tokens).`,
   );
 }
 
-/** @throws Error if the token is still valid. */
+/** @throws UserError if the token is still valid. */
 async function revokeSelf(vault: VaultClient, token: string): Promise<void> {
   const { status } = await vault.call('POST', 'auth/token/revoke-self', { token });
   const { status: found } = await vault.call('GET', 'auth/token/lookup-self', { token });
   if (found !== 403)
-    throw new Error(`Vault answered with ${status} to its revocation, and with ${found} to its lookup.`);
+    throw new UserError(`Vault answered with ${status} to its revocation, and with ${found} to its lookup.`);
 }

@@ -1,3 +1,4 @@
+import { UserError } from '../../constructs/user-error';
 import { synthesizeOne } from '../../synth/synthesize';
 import { findProgram, runWithToken } from '../clients/command';
 import { withoutSignals } from '../clients/process';
@@ -19,7 +20,7 @@ export async function generate(
 ): Promise<void> {
   if (nonce) return giveOwnShare(await ShareAttempt.join(await connect(environment), generatesRoot, nonce));
   if (!program) {
-    throw new Error(
+    throw new UserError(
       `The command that needs the root token is missing: npx strongroom root generate ${environment} -- <command>. The token is revoked when the command ends.`,
     );
   }
@@ -67,7 +68,7 @@ async function collectToken(generation: RootGeneration, environment: string): Pr
       'The attempt has ended. Paste the encoded token that the last holder got, or press Enter to stop: ',
     ).catch(() => '');
     if (!encoded) {
-      throw new Error(
+      throw new UserError(
         `No root token was decoded. If the last share was given, there is a valid one that nobody has: npx strongroom doctor ${environment} finds it.`,
       );
     }

@@ -1,3 +1,4 @@
+import { UserError } from '../../constructs/user-error';
 import { type Method, type VaultClient, VaultRefusal } from '../clients/vault';
 import { printable } from '../output';
 import { askHidden } from '../prompt';
@@ -60,11 +61,11 @@ export class ShareAttempt {
     return new ShareAttempt(vault, purpose, nonce, fingerprints);
   }
 
-  /** @returns Vault's answer to the start of an attempt @throws Error if another one is in progress, or if Vault requires a login. */
+  /** @returns Vault's answer to the start of an attempt @throws UserError if another one is in progress, or if Vault requires a login. */
   protected static async start(vault: VaultClient, purpose: Purpose, body: object) {
     const other = await ShareAttempt.current(vault, purpose);
     if (!other) return request(vault, purpose, 'PUT', purpose.status, body);
-    throw new Error(
+    throw new UserError(
       `Another attempt to ${purpose.does} is in progress (nonce ${other.nonce}). If nobody started it, ${purpose.cancel}.`,
     );
   }
@@ -80,12 +81,12 @@ export class ShareAttempt {
     return new ShareAttempt(vault, replacesShares, nonce);
   }
 
-  /** The attempt that somebody else started. @param nonce @default - any @throws Error if there is none with this nonce. */
+  /** The attempt that somebody else started. @param nonce @default - any @throws UserError if there is none with this nonce. */
   static async join(vault: VaultClient, purpose: Purpose, nonce?: string): Promise<ShareAttempt> {
     const current = await ShareAttempt.current(vault, purpose);
-    if (!current) throw new Error(noAttempt(purpose));
+    if (!current) throw new UserError(noAttempt(purpose));
     if (!nonce || current.nonce === nonce) return current;
-    throw new Error(
+    throw new UserError(
       `The attempt in progress has the nonce ${current.nonce}, not ${nonce}. Do not give your share before you know who started it.`,
     );
   }
@@ -96,7 +97,7 @@ export class ShareAttempt {
     return answer.started && answer.nonce === this.nonce ? progressIn(answer) : undefined;
   }
 
-  /** @returns also Vault's answer, if this was the last share @throws Error if Vault refuses the share, or the combination of all shares. */
+  /** @returns also Vault's answer, if this was the last share @throws UserError if Vault refuses the share, or the combination of all shares. */
   async give(share: string) {
     const body = { key: checkShare(share), nonce: this.nonce };
     const answer = await request(this.vault, this.purpose, 'PUT', this.purpose.update, body);
@@ -155,14 +156,14 @@ const refusals: readonly (readonly [error: RegExp, meaning: (purpose: Purpose) =
   ],
 ];
 
-/** @throws Error that a holder understands, if Vault refuses. Vault's messages contain no shares. */
+/** @throws UserError that a holder understands, if Vault refuses. Vault's messages contain no shares. */
 async function request(vault: VaultClient, purpose: Purpose, method: Method, path: string, body?: object) {
   const answer = await vault.expect(method, path, body && { body }).catch((error) => {
     if (!(error instanceof VaultRefusal)) throw error;
     // Vault refuses to report on a verification before there is one.
     if (method === 'GET' && error.message.includes('no rekey configuration found')) return { started: false };
     const [, meaning] = refusals.find(([pattern]) => pattern.test(error.message)) ?? [];
-    throw new Error(meaning?.(purpose) ?? `Vault refuses ${error.message}`);
+    throw new UserError(meaning?.(purpose) ?? `Vault refuses ${error.message}`);
   });
   // Holders see the nonce and the encoded token at their terminals.
   return { ...answer, nonce: printable(answer.nonce ?? ''), encoded_token: printable(answer.encoded_token ?? '') };
@@ -173,9 +174,9 @@ function progressIn({ progress, required, t }: Readonly<Record<'progress' | 'req
   return { given: progress, needed: required ?? t };
 }
 
-/** A share as Vault encrypted it: 33 bytes in hexadecimal. @throws Error that does not repeat the text. */
+/** A share as Vault encrypted it: 33 bytes in hexadecimal. @throws UserError that does not repeat the text. */
 export function checkShare(text: string): string {
   const share = text.trim();
   if (/^[0-9a-f]{66}$/.test(share)) return share;
-  throw new Error('This is not a recovery share. A share has 66 hexadecimal digits.');
+  throw new UserError('This is not a recovery share. A share has 66 hexadecimal digits.');
 }

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
+import { UserError } from '../../constructs/user-error';
 
 /** Metadata in a snapshot. */
 export interface SnapshotFacts {
@@ -22,7 +23,7 @@ const keyArns = /arn:aws[\w-]*:kms:[\w-]+:\d{12}:key\/(mrk-[0-9a-f]{32}|[0-9a-f-
  * Reads a snapshot, and verifies its checksums. It is a gzipped tar with `meta.json`, `state.bin`, their checksums, and the checksums
  * encrypted by the seal, which only Vault can verify.
  *
- * @throws Error if the snapshot is incomplete or damaged.
+ * @throws UserError if the snapshot is incomplete or damaged.
  */
 export function openSnapshot(archive: Buffer): SnapshotFacts {
   const files = filesIn(decompress(archive));
@@ -30,12 +31,12 @@ export function openSnapshot(archive: Buffer): SnapshotFacts {
     (name) => files.get(name),
   );
   if (!metadata || !state || !checksums || !sealed?.length) {
-    throw new Error(`This is not a Vault snapshot. It contains ${[...files.keys()].join(', ') || 'no files'}.`);
+    throw new UserError(`This is not a Vault snapshot. It contains ${[...files.keys()].join(', ') || 'no files'}.`);
   }
   for (const [name, content] of Object.entries({ 'meta.json': metadata, 'state.bin': state })) {
     const checksum = createHash('sha256').update(content).digest('hex');
     if (!new RegExp(`^${checksum}\\s+${name}$`, 'm').test(checksums.toString())) {
-      throw new Error(`The snapshot is damaged: ${name} does not match its checksum.`);
+      throw new UserError(`The snapshot is damaged: ${name} does not match its checksum.`);
     }
   }
   const { Version: version, Index: index, Term: term, Size: size, Configuration } = JSON.parse(metadata.toString());
@@ -48,9 +49,9 @@ function decompress(archive: Buffer): Buffer {
     return gunzipSync(archive);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'Z_BUF_ERROR') throw new Error(`The snapshot is truncated after ${archive.length} bytes.`);
-    if (code === 'Z_DATA_ERROR') throw new Error('This is not a Vault snapshot: it is not compressed with gzip.');
-    throw new Error(`The snapshot cannot be decompressed: ${message}.`);
+    if (code === 'Z_BUF_ERROR') throw new UserError(`The snapshot is truncated after ${archive.length} bytes.`);
+    if (code === 'Z_DATA_ERROR') throw new UserError('This is not a Vault snapshot: it is not compressed with gzip.');
+    throw new UserError(`The snapshot cannot be decompressed: ${message}.`);
   }
 }
 
@@ -63,7 +64,7 @@ function filesIn(tar: Buffer): ReadonlyMap<string, Buffer> {
     // In octal. Sizes of 8 GiB and more are binary numbers, marked by the first bit.
     const size = tar[at + 124]! & 0x80 ? tar.readUIntBE(at + 130, 6) : Number.parseInt(text(at + 124, 12), 8);
     const end = at + 512 + size;
-    if (!(end <= tar.length)) throw new Error(`The snapshot is truncated: ${name} is incomplete.`);
+    if (!(end <= tar.length)) throw new UserError(`The snapshot is truncated: ${name} is incomplete.`);
     files.set(name, tar.subarray(at + 512, end));
     at += 512 + Math.ceil(size / 512) * 512;
   }

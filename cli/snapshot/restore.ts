@@ -1,5 +1,6 @@
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { unsealKeyAlias } from '../../stacks/names';
 import { awsAccess, awsRefusal } from '../clients/aws';
 import { type VaultClient, VaultRefusal } from '../clients/vault';
@@ -19,13 +20,13 @@ export async function transferSnapshot(vault: VaultClient, archive?: Buffer): Pr
   return vault.transfer(archive ? 'POST' : 'GET', 'sys/storage/raft/snapshot', archive).catch((error: Error) => {
     if (!(error instanceof VaultRefusal)) throw error;
     const hint = error.status === 403 ? ' The token needs the persona break-glass.' : '';
-    throw new Error(`Vault refuses ${error.message.replace(/\s+/g, ' ').trim()}.${hint}`);
+    throw new UserError(`Vault refuses ${error.message.replace(/\s+/g, ' ').trim()}.${hint}`);
   });
 }
 
 async function identityOf(vault: VaultClient): Promise<ClusterIdentity> {
   const { state, clusterId: id, clusterName: name = '' } = await vault.health();
-  if (!id) throw new Error(`Vault at ${vault.address} is ${state}.`);
+  if (!id) throw new UserError(`Vault at ${vault.address} is ${state}.`);
   return { id, name };
 }
 
@@ -55,7 +56,7 @@ export async function planRestore(props: RestoreProps): Promise<RestorePlan> {
   const identity = await identityOf(vault);
   const sameCluster = snapshot.cluster?.id === identity.id;
   if (!sameCluster && !fromOtherCluster) {
-    throw new Error(
+    throw new UserError(
       `The snapshot ${snapshot.name} is from ${described(snapshot.cluster)}, but Vault here is ${described(identity)}. ` +
         'To restore it anyway, for example after the loss of a cluster, add --from-other-cluster.',
     );
@@ -79,14 +80,14 @@ export async function checkSealKey(environment: Environment, { sealKeys }: Snaps
   });
   // A replica has the same ID as its primary key, but another region.
   if (!sealKeys.some((arn) => arn.endsWith(`/${key?.KeyId}`))) {
-    throw new Error(
+    throw new UserError(
       `The snapshot needs the unseal key ${sealKeys.join(', ') || 'of another seal'}, but Vault here has ${key?.Arn}. ` +
         'Vault would stay sealed. Restore the snapshot where its key exists.',
     );
   }
   if (key?.KeyState === 'Enabled') return alias;
   const deletion = key?.DeletionDate ? ` It will be deleted on ${key.DeletionDate.toISOString().slice(0, 10)}.` : '';
-  throw new Error(
+  throw new UserError(
     `The unseal key ${alias} in ${environment.region} is ${key?.KeyState}. Vault would stay sealed.${deletion} Enable the key first.`,
   );
 }
@@ -148,7 +149,7 @@ export async function restore({ vault, snapshot, store }: RestorePlan, log: (lin
   };
   const available = await poll(check, 300, 0.1);
   if (typeof available !== 'string') return { savedAs, seconds: (available.since - start) / 1000 };
-  throw new Error(`Vault is not available after 300 s: ${available}. Its previous data is saved as ${savedAs}.`);
+  throw new UserError(`Vault is not available after 300 s: ${available}. Its previous data is saved as ${savedAs}.`);
 }
 
 /** Reads a secret that the snapshot contains. */
@@ -156,7 +157,7 @@ export async function readCanary(vault: VaultClient, path: string): Promise<void
   await vault.expect('GET', path).catch((error: Error) => {
     const denied = error instanceof VaultRefusal && error.status === 403;
     const hint = denied ? '. Put a token of the restored Vault into VAULT_TOKEN_RESTORED' : '';
-    throw new Error(`Vault is restored, but the canary cannot be read: ${error.message.trim()}${hint}.`);
+    throw new UserError(`Vault is restored, but the canary cannot be read: ${error.message.trim()}${hint}.`);
   });
 }
 

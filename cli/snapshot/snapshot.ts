@@ -1,4 +1,5 @@
-import { loadEnvironments } from '../../environments';
+import { UserError } from '../../constructs/user-error';
+import { loadProject } from '../../synth/load-project';
 import { environmentNamed, synthesizeOne } from '../../synth/synthesize';
 import { connect } from '../clients/vault-connection';
 import { counted, table } from '../output';
@@ -67,7 +68,7 @@ export async function restore(name: string, wanted: string, options: RestoreOpti
   const plan = await planRestore({ environment, vault, snapshot, store, fromOtherCluster });
   console.error(`${summaryOf(snapshot, plan.facts, plan.sealKey)}\n${warningFor(plan)}`);
   if ((await ask('Type RESTORE to replace all data of Vault: ')) !== 'RESTORE') {
-    throw new Error('Not confirmed. Nothing was changed.');
+    throw new UserError('Not confirmed. Nothing was changed.');
   }
   const { savedAs, seconds } = await replace(plan, (line) => console.error(line));
   console.log(`Vault was available again after ${seconds.toFixed(1)} s. Its previous data is saved as ${savedAs}.`);
@@ -81,7 +82,7 @@ export async function restore(name: string, wanted: string, options: RestoreOpti
 }
 
 function storeFor(name: string, from = name) {
-  const environments = loadEnvironments();
+  const environments = loadProject().environments;
   const environment = environmentNamed(environments, name);
   return { environment, store: SnapshotStore.of(environmentNamed(environments, from), environment) };
 }

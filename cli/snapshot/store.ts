@@ -1,5 +1,6 @@
 import { GetObjectCommand, PutObjectCommand, paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
+import { UserError } from '../../constructs/user-error';
 import { snapshotBucket } from '../../stacks/names';
 import { awsAccess, awsRefusal } from '../clients/aws';
 
@@ -38,12 +39,12 @@ export class SnapshotStore {
    * @param owner Environment whose snapshots these are.
    * @param reader Environment that needs them. It reads copies in its own region. After a recovery, it reads the snapshots of its replica
    *   environment in their region. @default - the owner
-   * @throws Error if the owner has no snapshots in that region.
+   * @throws UserError if the owner has no snapshots in that region.
    */
   static of(owner: Environment, reader = owner): SnapshotStore {
     const { region } = owner.seal.replicaOf === reader.name ? owner : reader;
     if (owner.region !== region && owner.seal.recoveryRegion !== region) {
-      throw new Error(
+      throw new UserError(
         `${owner.name} has no copies of its snapshots in ${region}. Use an environment in ${owner.seal.recoveryRegion ?? owner.region}.`,
       );
     }
@@ -71,7 +72,7 @@ export class SnapshotStore {
     const listed = (await this.list()).find((one) =>
       name === 'latest' ? !one.name.endsWith(beforeRestore) && isNamedByTime(one) : one.name === name,
     );
-    if (!listed) throw new Error(`There is no snapshot '${name}' in s3://${this.bucket}/${this.environment}/.`);
+    if (!listed) throw new UserError(`There is no snapshot '${name}' in s3://${this.bucket}/${this.environment}/.`);
     return this.request(async () => {
       // The SDK verifies the checksum that S3 has stored.
       const object = { Bucket: this.bucket, Key: this.keyOf(listed.name), ChecksumMode: 'ENABLED' } as const;

@@ -1,8 +1,8 @@
-import type { Finding } from '../../compliance/finding';
-import { imageName, locateImage } from '../../constructs/platform/image';
+import type { Finding } from '../../checks/compliance/finding';
+import type { Environment } from '../../config/environment';
+import { imageOf } from '../../config/versions-of';
+import { UserError } from '../../constructs/user-error';
 import { jobContainerSecurity } from '../../constructs/vault-server/job-pod';
-import type { Environment } from '../../environments/environment';
-import { images } from '../../environments/versions';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Kubectl } from '../clients/kubectl';
 import type { Check } from '../doctor/check';
@@ -35,7 +35,7 @@ export class TestCluster {
     readonly environment: Environment,
     readonly stacks: readonly SynthesizedStack[],
   ) {
-    this.image = imageName(locateImage(images.vault, environment.images));
+    this.image = imageOf(environment, 'vault');
   }
 
   /** Creates a namespace without network policies. @returns its name */
@@ -47,7 +47,7 @@ export class TestCluster {
     return name;
   }
 
-  /** Starts a pod that follows all admission rules. @param settings Of its container. @throws Error if it does not start. */
+  /** Starts a pod that follows all admission rules. @param settings Of its container. @throws UserError if it does not start. */
   async startPod(namespace: string, purpose: string, settings: object = {}): Promise<TestPod> {
     const name = `${owner}-${purpose}`;
     const container = {
@@ -70,7 +70,7 @@ export class TestCluster {
     const deployment = [`deployment/${name}`, '-n', namespace];
     await this.kubectl.run('rollout', 'status', ...deployment, '--timeout=110s').catch(async () => {
       const reason = await this.kubectl.run('get', ...deployment, '-o', 'jsonpath={.status.conditions[*].message}');
-      throw new Error(`The test pod in ${namespace} does not start: ${reason}`);
+      throw new UserError(`The test pod in ${namespace} does not start: ${reason}`);
     });
     const pods = ['pods', '-n', namespace, '-l', `app.kubernetes.io/name=${name}`];
     const address = await this.kubectl.run('get', ...pods, '-o', 'jsonpath={.items[0].status.podIP}');

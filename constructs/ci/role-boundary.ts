@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { type PolicyStatement, policyJson } from '../aws/policy';
 import { list, roleName, roleNames, text } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { UserError } from '../user-error';
 import { changeInfrastructure, checkRegions, type Place, placeProps } from './apply-permissions';
 import { readSettings } from './plan-permissions';
 import { runWorkloads } from './workload-permissions';
@@ -56,7 +57,7 @@ export class RoleBoundary extends Construct {
     checkProps(this, schema, props);
     const policy = policyJson(...boundary(props, boundaryArn(props)));
     if (policy.length > LONGEST_POLICY) {
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: assumableRoles: The policy has ${policy.length} characters, and IAM allows ${LONGEST_POLICY}. ` +
           'Combine names, for example shop-* for shop-orders-* and shop-stock-*.',
       );

@@ -3,6 +3,7 @@ import { rootApplication } from '../platform/argo-cd';
 import { ResourceSet } from '../platform/custom-resources';
 import { valuesText } from '../platform/values-text';
 import { newId } from '../props';
+import { UserError } from '../user-error';
 import type { Workload } from '../vault/workload';
 
 /**
@@ -24,7 +25,7 @@ export class ArgoApplication extends ResourceSet {
   /** Returns the application that has the objects of a workload. */
   static of(workload: Workload, name: string): ArgoApplication {
     if (name === rootApplication)
-      throw new Error(
+      throw new UserError(
         `${workload.node.path}: argoApplication: '${name}' creates all other applications. Use another name.`,
       );
     const stack = TerraformStack.of(workload);
@@ -33,7 +34,7 @@ export class ArgoApplication extends ResourceSet {
     const application =
       existing instanceof ArgoApplication ? existing : new ArgoApplication(stack, id, name, workload.namespace);
     if (application.namespace === workload.namespace) return application;
-    throw new Error(
+    throw new UserError(
       `${workload.node.path}: argoApplication: '${name}' is in the namespace '${application.namespace}', and this workload in ` +
         `'${workload.namespace}'. Use another name.`,
     );

@@ -5,6 +5,7 @@ import { shown } from '../explain';
 import { dnsLabel, variableName } from '../formats';
 import { type CustomResource, CustomResources, ResourceSet } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas, refuse } from '../props';
+import { UserError } from '../user-error';
 import { checkArgument } from '../vault/arguments';
 import type { Duration } from '../vault/duration';
 import type { PkiKey } from '../vault/engines/pki-key';
@@ -71,7 +72,7 @@ export class Delivery extends Construct {
     super(workload, newId(workload, props?.as, deliveryName, 'as'));
     checkProps(this, schemaFor(source, workload), props);
     if (source.kind === 'creds' && !('period' in workload.token)) {
-      throw new Error(
+      throw new UserError(
         `${workload.node.path}: token: Vault deletes database users with the token that created them, here after some hours. ` +
           'Set token to { period: Duration.hours(1) }, which has no maximum.',
       );
@@ -127,7 +128,7 @@ export function addResources(workload: Workload, ...resources: readonly CustomRe
 
 const owners = new WeakMap<CustomResource, Workload>();
 
-/** @throws Error that says what the tenant has written twice. Its authors do not know the resources. */
+/** @throws UserError that says what the tenant has written twice. Its authors do not know the resources. */
 function refuseConflicts(workload: Workload, set: ResourceSet, resources: readonly CustomResource[]): void {
   const earlier = resources.map((resource) => set.conflictWith(resource)).find(Boolean);
   if (!earlier) return;

@@ -1,4 +1,5 @@
 import { BlockList, isIPv4 } from 'node:net';
+import { UserError } from '../user-error';
 
 /** Whether `text` is an IPv4 CIDR block with all host bits zero, as AWS requires. */
 export function isCidr(text: string): boolean {
@@ -35,12 +36,12 @@ export function isWithin(inner: string, outer: string): boolean {
  *
  * @param newBits Number of bits by which the prefix of the result is longer.
  * @param index Position of the result among the subnets of this size.
- * @throws Error if `block` has no such subnet.
+ * @throws UserError if `block` has no such subnet.
  */
 export function subnetOf(block: string, newBits: number, index: number): string {
   const { address, prefix } = parse(block);
   if (index >= 2 ** newBits || prefix + newBits > 32) {
-    throw new Error(`${block} has no subnet ${index} of /${prefix + newBits}. Use a larger block.`);
+    throw new UserError(`${block} has no subnet ${index} of /${prefix + newBits}. Use a larger block.`);
   }
   return `${toText(address + index * 2 ** (32 - prefix - newBits))}/${prefix + newBits}`;
 }

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { mistakesIn } from '../explain';
 import { kubernetesName, namespace } from '../formats';
 import { checkProps, instanceOf, newId, type PropSchemas, refuse } from '../props';
+import { UserError } from '../user-error';
 import { ChartRelease, helmReleaseName } from './chart-release';
 
 export interface KubernetesObject {
@@ -83,7 +84,7 @@ export abstract class ResourceSet extends Construct {
     const added = resources.filter((resource) => !this.has(resource));
     const removed = added.find(({ apiVersion }) => apiVersion === 'external-secrets.io/v1beta1');
     if (removed) {
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: ${keyOf(removed)}: External Secrets no longer serves v1beta1. Use external-secrets.io/v1.`,
       );
     }
@@ -106,7 +107,7 @@ export abstract class ResourceSet extends Construct {
 
   private has(resource: CustomResource): boolean {
     if (!this.conflictWith(resource)) return this.added.has(keyOf(resource));
-    throw new Error(`${this.node.path}: ${keyOf(resource)} exists already, with another spec. Rename one of them.`);
+    throw new UserError(`${this.node.path}: ${keyOf(resource)} exists already, with another spec. Rename one of them.`);
   }
 }
 

@@ -1,5 +1,6 @@
 import { loadAll } from 'js-yaml';
 import { shown } from '../explain';
+import { UserError } from '../user-error';
 
 /** JSON by YAML. Guardrails read all values again, and reading YAML is slow. */
 const sources = new Map<string, string>();
@@ -17,7 +18,7 @@ export function valuesText(values: object): string {
   return yaml.replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
 }
 
-/** Parses Helm values. @returns each document of the text. @throws Error if it is not YAML. */
+/** Parses Helm values. @returns each document of the text. @throws UserError if it is not YAML. */
 export function readValues(text: string): readonly unknown[] {
   const json = sources.get(text);
   return json === undefined ? loadAll(text) : [JSON.parse(json)];
@@ -43,7 +44,9 @@ function yamlOf(value: unknown, indent: string, key = ''): string {
     return text || ' []';
   }
   if (value === undefined || Object.getPrototypeOf(value) !== Object.prototype) {
-    throw new Error(`${key}: ${shown(value)} is not plain data. Use strings, numbers, booleans, lists and objects.`);
+    throw new UserError(
+      `${key}: ${shown(value)} is not plain data. Use strings, numbers, booleans, lists and objects.`,
+    );
   }
   for (const [name, item] of Object.entries(value)) {
     if (item === undefined) continue;

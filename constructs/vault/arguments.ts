@@ -2,6 +2,7 @@ import type { IConstruct } from 'constructs';
 import type { z } from 'zod';
 import { mistakesIn } from '../explain';
 import { newId } from '../props';
+import { UserError } from '../user-error';
 import { vaultName } from './formats';
 
 /**
@@ -11,7 +12,7 @@ import { vaultName } from './formats';
  */
 export function checkArgument(place: IConstruct | string, name: string, schema: z.ZodType, value: unknown): void {
   const [mistake] = mistakesIn(schema, value);
-  if (mistake) throw new Error(`${typeof place === 'string' ? place : place.node.path}: ${name}: ${mistake}`);
+  if (mistake) throw new UserError(`${typeof place === 'string' ? place : place.node.path}: ${name}: ${mistake}`);
 }
 
 /** Returns the name of a new construct in `parent`, which is also its name in Vault. */

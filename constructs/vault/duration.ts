@@ -1,5 +1,6 @@
 import type { IConstruct } from 'constructs';
 import { shown } from '../explain';
+import { UserError } from '../user-error';
 
 /** A length of time with its unit. Vault counts in whole seconds. */
 export class Duration {
@@ -29,7 +30,7 @@ export class Duration {
   ) {
     this.total = typeof amount === 'number' ? amount * secondsEach : Number.NaN;
     if (!Number.isSafeInteger(this.total) || this.total <= 0) {
-      throw new Error(
+      throw new UserError(
         `Duration.${unit}(${shown(amount)}) is not a positive number of whole seconds. Use at least 1 second.`,
       );
     }
@@ -63,6 +64,6 @@ export function checkLifetime(
   ]) {
     if (value.toSeconds() <= limit.toSeconds()) continue;
     const path = typeof place === 'string' ? place : place.node.path;
-    throw new Error(`${path}: ${given}: ${value} is longer than ${name}, ${limit}. Use at most ${limit}.`);
+    throw new UserError(`${path}: ${given}: ${value} is longer than ${name}, ${limit}. Use at most ${limit}.`);
   }
 }

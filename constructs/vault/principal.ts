@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { shown } from '../explain';
 import { text } from '../formats';
 import { checkProps, instanceOf, type PropSchemas } from '../props';
+import { UserError } from '../user-error';
 import { Acl } from './acl/acl';
 import { type Finding, lint } from './acl/lint';
 import { type Capability, PolicyDocument } from './acl/policy-document';
@@ -108,7 +109,7 @@ export class Principal extends Construct {
     checkArgument(this, 'from', aConstruct, from);
     const [here, there] = [TerraformStack.of(this), TerraformStack.of(from)];
     if (here !== there) {
-      throw new Error(
+      throw new UserError(
         `${from.node.path} grants access to ${this.node.path}, which is in another stack. ` +
           `Create the principal in '${there.node.id}', or attach a policy of '${there.node.id}' to its group.`,
       );
@@ -117,13 +118,13 @@ export class Principal extends Construct {
       this.access.add(added);
       this.text = undefined;
     } catch (error) {
-      throw new Error(`${this.node.path}: ${error instanceof Error ? error.message : error}`);
+      throw new UserError(`${this.node.path}: ${error instanceof Error ? error.message : error}`);
     }
     const grant = new Grant(this, from, this.access.rules.at(-1)!, this.policy);
     for (const earlier of this.granted) {
       const why = contradiction(earlier, grant);
       if (!why) continue;
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: ${earlier} and ${grant} contradict each other on '${grant.path}': ${why}. ` +
           'Keep one of them, or use two principals.',
       );

@@ -1,14 +1,16 @@
 import { Construct } from 'constructs';
-import { Duration } from '../../constructs/vault/duration';
-import { DatabaseEngine } from '../../constructs/vault/engines/database-engine';
-import { PostgresConnection } from '../../constructs/vault/engines/database-postgres';
-import { RedisConnection } from '../../constructs/vault/engines/database-redis';
-import type { DatabaseRole } from '../../constructs/vault/engines/database-role';
-import type { DatabaseStaticRole } from '../../constructs/vault/engines/database-static-role';
-import { ThrowAwayPassword } from '../../constructs/vault/engines/database-throw-away-password';
-import { postgres } from '../../constructs/vault/engines/databases/postgres-statements';
-import { SecretSource } from '../../constructs/vault/secret-source';
-import type { DatabaseAddress } from '../tenant';
+import {
+  type DatabaseAddress,
+  DatabaseEngine,
+  type DatabaseRole,
+  type DatabaseStaticRole,
+  Duration,
+  PostgresConnection,
+  postgres,
+  RedisConnection,
+  SecretSource,
+  ThrowAwayPassword,
+} from 'strongroom';
 
 const USUAL = { ttl: Duration.hours(1), maxTtl: Duration.hours(24) };
 

@@ -1,4 +1,4 @@
-import type { Stage } from '../../constructs/vault/stage';
+import type { Stage } from 'strongroom';
 
 /** Applications. Each has its own namespace, and a service account with its name. */
 export const applications = ['milk-tracker', 'delivery-service', 'payment-service', 'notification-service'] as const;

@@ -1,9 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../../constructs/vault/duration';
-import { PkiIntermediate } from '../../constructs/vault/engines/pki-intermediate';
-import type { PkiRole } from '../../constructs/vault/engines/pki-role';
-import { PkiRoot } from '../../constructs/vault/engines/pki-root';
-import type { Stage } from '../../constructs/vault/stage';
+import { Duration, PkiIntermediate, type PkiRole, PkiRoot, type Stage } from 'strongroom';
 import { type Application, applications, named } from './applications';
 
 export interface CertificatesProps {

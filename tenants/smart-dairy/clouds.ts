@@ -1,9 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../../constructs/vault/duration';
-import type { AwsAssumedRole } from '../../constructs/vault/engines/aws-assumed-role';
-import { AwsEngine } from '../../constructs/vault/engines/aws-engine';
-import { AzureEngine } from '../../constructs/vault/engines/azure-engine';
-import type { TenantProps } from '../tenant';
+import { type AwsAssumedRole, AwsEngine, AzureEngine, Duration, type TenantProps } from 'strongroom';
 import { azure } from './accounts';
 
 const HOUR = Duration.hours(1);

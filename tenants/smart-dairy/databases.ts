@@ -1,20 +1,22 @@
 import { Construct } from 'constructs';
-import { Duration } from '../../constructs/vault/duration';
-import { DatabaseEngine } from '../../constructs/vault/engines/database-engine';
-import { MongoConnection } from '../../constructs/vault/engines/database-mongodb';
-import { PostgresConnection } from '../../constructs/vault/engines/database-postgres';
-import { RedisConnection } from '../../constructs/vault/engines/database-redis';
-import type { DatabaseRole } from '../../constructs/vault/engines/database-role';
-import type { DatabaseStaticRole } from '../../constructs/vault/engines/database-static-role';
-import { ThrowAwayPassword } from '../../constructs/vault/engines/database-throw-away-password';
-import { mongodb } from '../../constructs/vault/engines/databases/mongodb-statements';
-import { postgres } from '../../constructs/vault/engines/databases/postgres-statements';
-import { Statements } from '../../constructs/vault/engines/databases/statements';
-import type { Grant } from '../../constructs/vault/grant';
-import type { Principal } from '../../constructs/vault/principal';
-import { SecretSource } from '../../constructs/vault/secret-source';
-import type { Stage } from '../../constructs/vault/stage';
-import type { DatabaseAddress } from '../tenant';
+import {
+  type DatabaseAddress,
+  DatabaseEngine,
+  type DatabaseRole,
+  type DatabaseStaticRole,
+  Duration,
+  type Grant,
+  MongoConnection,
+  mongodb,
+  PostgresConnection,
+  type Principal,
+  postgres,
+  RedisConnection,
+  SecretSource,
+  type Stage,
+  Statements,
+  ThrowAwayPassword,
+} from 'strongroom';
 import { inSql, named } from './applications';
 import { type ApplicationWithDatabase, applicationsWithDatabase, databaseUsers } from './secrets';
 

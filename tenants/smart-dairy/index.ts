@@ -1,10 +1,5 @@
 import { Construct } from 'constructs';
-import { KubernetesAuth } from '../../constructs/vault/auth/kubernetes-auth';
-import { Duration } from '../../constructs/vault/duration';
-import { GroupPolicy } from '../../constructs/vault/identity/group-policy';
-import { Principal } from '../../constructs/vault/principal';
-import { Workload } from '../../constructs/vault/workload';
-import type { TenantProps } from '../tenant';
+import { Duration, GroupPolicy, KubernetesAuth, Principal, type TenantProps, Workload } from 'strongroom';
 import { Certificates } from './certificates';
 import { Clouds } from './clouds';
 import { Databases } from './databases';

@@ -1,8 +1,5 @@
 import { Construct } from 'constructs';
-import { Duration } from '../../constructs/vault/duration';
-import { TransitEngine } from '../../constructs/vault/engines/transit-engine';
-import type { TransitKey } from '../../constructs/vault/engines/transit-key';
-import type { Stage } from '../../constructs/vault/stage';
+import { Duration, type Stage, TransitEngine, type TransitKey } from 'strongroom';
 import { named } from './applications';
 
 /** All keys are of the class `critical`. Vault rotates them every 30 days. */

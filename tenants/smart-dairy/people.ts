@@ -1,10 +1,5 @@
 import { Construct } from 'constructs';
-import { GithubAuth } from '../../constructs/vault/auth/github-auth';
-import { GithubTeamLogin } from '../../constructs/vault/auth/github-team-login';
-import { Duration } from '../../constructs/vault/duration';
-import type { PkiIntermediate } from '../../constructs/vault/engines/pki-intermediate';
-import { Principal } from '../../constructs/vault/principal';
-import type { Stage } from '../../constructs/vault/stage';
+import { Duration, GithubAuth, GithubTeamLogin, type PkiIntermediate, Principal, type Stage } from 'strongroom';
 import { github, network } from './accounts';
 import type { Secrets } from './secrets';
 

@@ -1,15 +1,17 @@
 import { Construct } from 'constructs';
-import { AppRoleAuth } from '../../constructs/vault/auth/approle-auth';
-import { AppRoleLogin } from '../../constructs/vault/auth/approle-login';
-import { GithubActionsLogin } from '../../constructs/vault/auth/github-actions-login';
-import { GitlabLogin } from '../../constructs/vault/auth/gitlab-login';
-import { JwtAuth } from '../../constructs/vault/auth/jwt-auth';
-import type { KubernetesAuth } from '../../constructs/vault/auth/kubernetes-auth';
-import { Duration } from '../../constructs/vault/duration';
-import type { KvSecret } from '../../constructs/vault/engines/kv-secret';
-import { Principal } from '../../constructs/vault/principal';
-import { Workload } from '../../constructs/vault/workload';
-import type { TenantProps } from '../tenant';
+import {
+  AppRoleAuth,
+  AppRoleLogin,
+  Duration,
+  GithubActionsLogin,
+  GitlabLogin,
+  JwtAuth,
+  type KubernetesAuth,
+  type KvSecret,
+  Principal,
+  type TenantProps,
+  Workload,
+} from 'strongroom';
 import { github, gitlab, network } from './accounts';
 import type { Databases } from './databases';
 import type { Secrets } from './secrets';

@@ -1,10 +1,17 @@
 import { Construct } from 'constructs';
-import { Duration } from '../../constructs/vault/duration';
-import { KvEngine } from '../../constructs/vault/engines/kv-engine';
-import { asked, type KvFields, random, text, writtenAt } from '../../constructs/vault/engines/kv-field';
-import type { KvSecret, KvSecretProps } from '../../constructs/vault/engines/kv-secret';
-import type { Stage } from '../../constructs/vault/stage';
-import type { DatabaseAddress } from '../tenant';
+import {
+  asked,
+  type DatabaseAddress,
+  Duration,
+  KvEngine,
+  type KvFields,
+  type KvSecret,
+  type KvSecretProps,
+  random,
+  type Stage,
+  text,
+  writtenAt,
+} from 'strongroom';
 import { type Application, inSql } from './applications';
 
 type Class = NonNullable<KvSecretProps['class']>;

@@ -1,12 +1,16 @@
 import { Construct } from 'constructs';
-import { Deployment } from '../../constructs/delivery/deployment';
-import type { KubernetesAuth } from '../../constructs/vault/auth/kubernetes-auth';
-import { KubernetesLogin, type KubernetesLoginProps } from '../../constructs/vault/auth/kubernetes-login';
-import { Duration } from '../../constructs/vault/duration';
-import { Principal } from '../../constructs/vault/principal';
-import type { Stage } from '../../constructs/vault/stage';
-import { Workload } from '../../constructs/vault/workload';
-import { application, runsIn, type TenantProps } from '../tenant';
+import {
+  Deployment,
+  Duration,
+  type KubernetesAuth,
+  KubernetesLogin,
+  type KubernetesLoginProps,
+  Principal,
+  type Stage,
+  type TenantProps,
+  Workload,
+} from 'strongroom';
+import { application, runsIn } from '../tenant';
 import { type Application, applications, named } from './applications';
 import type { Certificates } from './certificates';
 import type { Clouds } from './clouds';

@@ -73,7 +73,7 @@ test.each([
 });
 
 test('decide makes the decisions of a Vault server, in the order of the requests', async () => {
-  const input = readFileSync('test/vault/acl/vectors.jsonl', 'utf8');
+  const input = readFileSync('test/constructs/vault/acl/vectors.jsonl', 'utf8');
   const expected = input
     .trim()
     .split('\n')

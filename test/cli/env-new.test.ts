@@ -3,9 +3,9 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, wri
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { completed, filesOf } from '../../cli/env-new';
-import { loadEnvironments } from '../../environments';
-import { newEnvironment } from '../../environments/new-environment';
-import { placeholdersIn } from '../../environments/placeholders';
+import { newEnvironment } from '../../config/new-environment';
+import { placeholdersIn } from '../../config/placeholders';
+import { loadEnvironments } from '../example/project';
 
 const existing = loadEnvironments();
 const holders = ['ann', 'ben', 'cleo', 'dan']
@@ -36,7 +36,7 @@ test.each([
 test('a person answers eight questions at most, and a wrong answer is asked for again', async () => {
   const asked: string[] = [];
   const answers = ['Fresh', 'dev', 'fresh', '4444', given.account, '', '', 'huge', '', '', holders, 'on-call'];
-  const refused = vi.spyOn(console, 'error').mockImplementation(() => {});
+  const refused = jest.spyOn(console, 'error').mockImplementation(() => {});
   const result = await completed({}, existing, async (question) => {
     asked.push(question);
     return answers.shift()!;

@@ -1,13 +1,14 @@
 import type { App } from 'cdktf';
 import { charts, imagesOf } from '../../cli/list';
-import { type EnvironmentInput, readEnvironment } from '../../environments/environment';
+import type { EnvironmentInput } from '../../config/environment';
 import { prod } from '../../environments/prod';
 import { addStacks } from '../../stacks/environment-stacks';
-import { synthesizeApp } from '../../synth/synthesize';
+import { synthesizeApp } from '../../synth/synthesize-app';
+import { example, readEnvironment } from '../example/project';
 
 function stacksOf(input: EnvironmentInput) {
   const environment = readEnvironment(input).data!;
-  return synthesizeApp([environment], (app: App) => addStacks(app, environment)).stacks;
+  return synthesizeApp([environment], (app: App) => addStacks(app, environment, example)).stacks;
 }
 
 test('with a mirror, all images come from it, those of charts included, and the list has the names of their publishers', () => {
@@ -21,8 +22,8 @@ test('with a mirror, all images come from it, those of charts included, and the 
 
 test('charts are listed as arguments of helm pull, also if they come from a mirror or a folder here', () => {
   const lines: unknown[] = [];
-  vi.spyOn(console, 'log').mockImplementation((line) => lines.push(line));
-  vi.stubEnv('STRONGROOM_CHARTS', __dirname);
+  jest.spyOn(console, 'log').mockImplementation((line) => lines.push(line));
+  process.env['STRONGROOM_CHARTS'] = __dirname;
   charts('prod');
   expect(lines).toContain('vault --repo https://helm.releases.hashicorp.com --version 0.34.1');
   expect(lines).toContain('oci://quay.io/jetstack/charts/cert-manager --version v1.21.1');

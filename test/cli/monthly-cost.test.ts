@@ -1,7 +1,7 @@
 import { monthlyCost } from '../../cli/monthly-cost';
 import type { Block } from '../../synth/terraform-json';
 import { synthesizeAll } from '../all-stacks';
-import { resource, stackOf } from '../guardrails/findings';
+import { resource, stackOf } from '../checks/guardrails/findings';
 
 const inRegion = (region: string, json: Block) => monthlyCost(stackOf({ provider: { aws: [{ region }] }, ...json }));
 const cost = (type: string, config: Block) => inRegion('ap-southeast-1', resource(type, config));

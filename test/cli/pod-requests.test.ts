@@ -1,5 +1,5 @@
 import { podRequests } from '../../cli/pod-requests';
-import { resource, stackOf } from '../guardrails/findings';
+import { resource, stackOf } from '../checks/guardrails/findings';
 
 const requests = (values: string) => podRequests(stackOf(resource('helm_release', { values: [values] })));
 

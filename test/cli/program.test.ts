@@ -2,14 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadEnvironments } from '../../environments';
+import { loadEnvironments } from '../example/project';
 
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const outdir = join(folder, 'cdktf.out');
 const node = (program: string, environment: Record<string, string> = {}) =>
-  spawnSync(process.execPath, ['-r', './transpile.js', ...program.split(' ')], {
+  spawnSync(process.execPath, ['-r', 'tsx/cjs', ...program.split(' ')], {
     encoding: 'utf8',
     env: { ...process.env, CDKTF_OUTDIR: outdir, ...environment },
   });

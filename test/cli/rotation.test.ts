@@ -51,7 +51,7 @@ test.each([
 
 describe('the printed report', () => {
   const print = (...args: Parameters<typeof printOutcomes>) => {
-    const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+    const log = jest.spyOn(console, 'log').mockImplementation(() => {});
     printOutcomes(...args);
     const status = process.exitCode ?? 0;
     process.exitCode = undefined;

@@ -20,11 +20,11 @@ export async function runProgram(
     return true;
   };
   const spies = [
-    vi.spyOn(console, 'log').mockImplementation((...texts) => into('stdout')(`${texts.join(' ')}\n`)),
-    vi.spyOn(console, 'error').mockImplementation((...texts) => into('stderr')(`${texts.join(' ')}\n`)),
-    vi.spyOn(process.stdout, 'write').mockImplementation(into('stdout')),
-    vi.spyOn(process.stderr, 'write').mockImplementation(into('stderr')),
-    vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([input]) as typeof process.stdin),
+    jest.spyOn(console, 'log').mockImplementation((...texts) => into('stdout')(`${texts.join(' ')}\n`)),
+    jest.spyOn(console, 'error').mockImplementation((...texts) => into('stderr')(`${texts.join(' ')}\n`)),
+    jest.spyOn(process.stdout, 'write').mockImplementation(into('stdout')),
+    jest.spyOn(process.stderr, 'write').mockImplementation(into('stderr')),
+    jest.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([input]) as typeof process.stdin),
   ];
   const before = Object.keys(variables).map((name) => [name, process.env[name]] as const);
   Object.assign(process.env, variables);

@@ -22,7 +22,7 @@ test('colours, tabs and line breaks of the program stay', () => {
 test('everything that a command prints is cleaned, and the console is restored afterwards', async () => {
   const printed: unknown[] = [];
   const spies = (['log', 'error'] as const).map((name) =>
-    vi.spyOn(console, name).mockImplementation((text) => void printed.push(text)),
+    jest.spyOn(console, name).mockImplementation((text) => void printed.push(text)),
   );
   await withSafeConsole(async () => {
     console.log('a\u001b[2K');

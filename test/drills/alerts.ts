@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { texts } from '../../synth/terraform-json';
+import { deployedMonitoring } from '../constructs/monitoring/deployed';
+import { findPrometheusTools } from '../constructs/monitoring/prometheus-tools';
+import { MonitoringServers } from '../constructs/monitoring/servers';
 import { type Say, Skip } from '../e2e/results';
-import { deployedMonitoring } from '../monitoring/deployed';
-import { findPrometheusTools } from '../monitoring/prometheus-tools';
-import { MonitoringServers } from '../monitoring/servers';
 import { DrilledDevices } from './audit-devices';
 import { withAwsMethod } from './aws-method';
 import type { Drill, Observed } from './drill';

@@ -1,4 +1,4 @@
-import { Iam } from '../../local/region/iam';
+import { Iam } from '../../region/iam';
 import { texts } from '../../synth/terraform-json';
 import { Gate } from './gate';
 import type { SynthesizedRole } from './role-by-hand';

@@ -2,7 +2,7 @@ import { KMSClient, paginateListKeys } from '@aws-sdk/client-kms';
 import { DescribeSecretCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
 import { type ExistingResource, existingKey } from '../../cli/bootstrap/existing-resources';
 import { awsAccess } from '../../cli/clients/aws';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 
 /**

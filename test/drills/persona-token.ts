@@ -1,4 +1,4 @@
-import { membershipsOf } from '../../access/groups';
+import { membershipsOf } from '../../checks/access/groups';
 import { policiesByHand } from '../e2e/stack-by-hand';
 import type { World } from './world';
 

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { findVault, output } from '../../local/toolchain';
+import { findVault, output } from '../../cli/toolchain/toolchain';
 import { Skip } from '../e2e/results';
 import { NOT_RUN, type RunbookText, readRunbook, type Section } from './runbook-text';
 

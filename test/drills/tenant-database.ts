@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { connectionsOf, prepareDatabase } from '../../local/databases/tenant-databases';
+import { connectionsOf, prepareDatabase } from '../../region/databases/tenant-databases';
 import { type Block, blocks } from '../../synth/terraform-json';
 import { type DrilledDatabase, withDatabase } from './drilled-database';
 import type { World } from './world';

@@ -1,6 +1,6 @@
 import { state } from '../../cli/doctor/checks/account';
 import { runCheck } from '../../cli/doctor/doctor';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
 import { environmentNamed } from '../../synth/synthesize';
 import type { Say } from '../e2e/results';
 import { awsVariables } from '../servers/moto';

@@ -4,10 +4,11 @@ import { CreateAliasCommand, CreateKeyCommand, KMSClient } from '@aws-sdk/client
 import { awsAccess } from '../../cli/clients/aws';
 import type { VaultClient } from '../../cli/clients/vault';
 import { clusterHealth, type RaftNode } from '../../cli/roll/rolling-restart';
-import type { Environment } from '../../environments/environment';
-import { findMoto, findVault, type MissingTool, type Tool } from '../../local/toolchain';
+import { findMoto, findVault, type MissingTool, type Tool } from '../../cli/toolchain/toolchain';
+import type { Environment } from '../../config/environment';
 import { unsealKeyAlias } from '../../stacks/names';
-import { environmentNamed, type Synthesis, synthesize } from '../../synth/synthesize';
+import { environmentNamed, synthesize } from '../../synth/synthesize';
+import type { Synthesis } from '../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Say, Skip } from '../e2e/results';
 import { Authority } from '../servers/authority';

@@ -1,7 +1,7 @@
 import type { ListrTask } from 'listr2';
-import { edgesOf } from '../../access/edges';
-import { mountsOf } from '../../access/mounts';
-import { policiesOf, principalsOf } from '../../access/principals';
+import { edgesOf } from '../../checks/access/edges';
+import { mountsOf } from '../../checks/access/mounts';
+import { policiesOf, principalsOf } from '../../checks/access/principals';
 import { SUDO_PATHS } from '../../constructs/vault/acl/sudo-paths';
 import { compareCapabilities } from './capabilities';
 import { policiesInVault } from './policies-in-vault';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { AccessPrincipal } from '../../access/principals';
+import type { AccessPrincipal } from '../../checks/access/principals';
 import { ANY_SEGMENT } from '../../constructs/vault/acl/overlap';
 import { type Identity, renderTemplates } from '../../constructs/vault/acl/templates';
 import type { Say } from './results';

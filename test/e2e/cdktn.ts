@@ -34,7 +34,7 @@ export async function compareWithCdktn(outdir: string, say: Say): Promise<string
     await finish('type check', ['node', 'node_modules/typescript/bin/tsc', '--project', 'tsconfig.next.json'], copy);
     say('synthesize');
     const script = "require('./synth/synthesize').synthesize({ outdir: 'cdktn.out' }).write()";
-    await finish('synthesis', ['node', '-r', './transpile.js', '-e', script], copy);
+    await finish('synthesis', ['node', '-r', 'tsx/cjs', '-e', script], copy);
     const found = differences(outdir, join(copy, 'cdktn.out'));
     if (found.length > 0) throw new Error(`${Object.entries(next).flat().join(' ')}:\n${found.join('\n')}`);
     const { version } = awsProvider(join(copy, 'cdktn.out'));

@@ -13,6 +13,8 @@ import {
   S3Client,
 } from '@aws-sdk/client-s3';
 import type { ListrTask } from 'listr2';
+import { complianceChecks } from '../../checks/compliance/checks';
+import type { Finding } from '../../checks/compliance/finding';
 import { awsAccess } from '../../cli/clients/aws';
 import type { Check } from '../../cli/doctor/check';
 import { account, state } from '../../cli/doctor/checks/account';
@@ -24,9 +26,7 @@ import { leases, tokens } from '../../cli/doctor/checks/tokens';
 import { raft, vault as vaultSeal } from '../../cli/doctor/checks/vault';
 import { runCheck } from '../../cli/doctor/doctor';
 import { nameAt } from '../../cli/snapshot/store';
-import { complianceChecks } from '../../compliance/checks';
-import type { Finding } from '../../compliance/finding';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
 import { snapshotBucket, stateBucket, unsealKeyAlias } from '../../stacks/names';
 import type { AccountRun } from './account-run';
 import type { Results } from './results';

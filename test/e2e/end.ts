@@ -1,5 +1,5 @@
 import type { ListrTask } from 'listr2';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
 import { portsInUse } from '../servers/port';
 import type { AccountRun } from './account-run';
 import { resourcesInState, strongroom } from './commands';

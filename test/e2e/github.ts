@@ -2,10 +2,10 @@ import { verify } from 'node:crypto';
 import { once } from 'node:events';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
-import type { IdentityProvider } from '../../local/region/identity-provider';
-import { listen } from '../../local/region/listen';
+import type { IdentityProvider } from '../../region/identity-provider';
+import { listen } from '../../region/listen';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import { AwsAccount } from '../ci/aws-account';
+import { AwsAccount } from '../constructs/ci/aws-account';
 
 interface Post {
   readonly number: number;

@@ -1,12 +1,13 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { type Environment, type EnvironmentInput, parseEnvironment } from '../../environments/environment';
+import type { Environment, EnvironmentInput } from '../../config/environment';
 import { local } from '../../environments/local';
-import { cgroup, regionFolder } from '../../local/region/namespaces';
-import { missingRequirements } from '../../local/region/requirements';
-import { enterRegion } from '../../local/up';
+import { cgroup, regionFolder } from '../../region/namespaces';
+import { missingRequirements } from '../../region/requirements';
+import { enterRegion } from '../../region/up';
 import { synthesize } from '../../synth/synthesize';
+import { parseEnvironment } from '../example/project';
 import { ChangedCheckout } from './changed-checkout';
 import { onlyKeysLeft } from './end';
 import { leftNothing, machine } from './leftovers';
@@ -36,7 +37,7 @@ export async function checkInRegion(
   const copy = settings && new ChangedCheckout(join(runFolder, part));
   copy?.replace('environments/local.ts', '} satisfies', `  ...${JSON.stringify(settings)},\n$&`);
   copy?.commit();
-  const program = [process.execPath, '-r', './transpile.js', `test/e2e/${part}/run.ts`];
+  const program = [process.execPath, '-r', 'tsx/cjs', `test/e2e/${part}/run.ts`];
   const variables = { ...env, STRONGROOM_CHECKOUT: process.cwd() };
   await enterRegion(environment, ['env', `--chdir=${copy?.checkout ?? '.'}`, ...program], variables);
   copy?.remove();

@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { Child } from '../../cli/clients/process';
+import type { Say } from '../../cli/progress';
 import { organization } from '../../environments/organization';
-import type { Say } from '../../local/progress';
 import { workflows } from '../workflows/workflow';
 import type { Github } from './github';
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { DescribeKeyCommand, KMSClient, UpdateKeyDescriptionCommand } from '@aws-sdk/client-kms';
 import type { ListrTask } from 'listr2';
 import { awsAccess } from '../../cli/clients/aws';
-import { IdentityProvider } from '../../local/region/identity-provider';
+import { IdentityProvider } from '../../region/identity-provider';
 import { unsealKeyAlias } from '../../stacks/names';
 import type { AccountRun } from './account-run';
 import { Github } from './github';

@@ -1,6 +1,6 @@
-import { Steps } from '../../local/progress';
+import { Steps } from '../../cli/progress';
 
-export { LeftOut as Skip, type Say } from '../../local/progress';
+export { LeftOut as Skip, type Say } from '../../cli/progress';
 
 interface Counts {
   readonly done: number;

@@ -1,5 +1,5 @@
+import { suggestion } from '../../constructs/suggestion';
 import { runProgram } from '../../synth/run-program';
-import { suggestion } from '../../synth/suggestion';
 import { checkAccount } from './account';
 import { checkWorkflow } from './check-workflow';
 import { allApplications, withoutOperators } from './delivery/settings';

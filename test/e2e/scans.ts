@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { dump } from 'js-yaml';
 import type { ListrTask } from 'listr2';
-import { scans as pipelineScans, type Written } from '../../scans/scans';
+import { scans as pipelineScans, type Written } from '../../checks/scans/scans';
 import { synthesize } from '../../synth/synthesize';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';

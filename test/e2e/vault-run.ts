@@ -1,5 +1,5 @@
 import type { VaultClient } from '../../cli/clients/vault';
-import type { Environment } from '../../environments/environment';
+import type { Environment } from '../../config/environment';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { AuditDevice } from '../servers/vault-config';
 import { Skip } from './results';

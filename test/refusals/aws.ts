@@ -17,7 +17,7 @@ import { UnsealKey } from '../../constructs/seal/unseal-key';
 import { SnapshotJob } from '../../constructs/snapshots/snapshot-job';
 import { SnapshotStore } from '../../constructs/snapshots/snapshot-store';
 import { StateBucket } from '../../constructs/state/state-bucket';
-import { sampleCluster, sampleClusterProps } from '../cluster/sample-cluster';
+import { sampleCluster, sampleClusterProps } from '../constructs/cluster/sample-cluster';
 import type { Samples } from './sample';
 
 const accountId = '111122223333';

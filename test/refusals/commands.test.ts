@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { Command } from 'commander';
 import { commandLine } from '../../cli/strongroom';
-import { loadEnvironments } from '../../environments';
 import { runProgram } from '../cli/run-program';
+import { loadEnvironments } from '../example/project';
 
 const page = readFileSync('docs/refusals/commands.md', 'utf8');
 /** The page lists the environments of this repository. A fork has others. */
@@ -16,7 +16,7 @@ const rows = [...page.matchAll(/^\| `(?:(\w+)=(\S+) )?strongroom (.+?)` \| (.+) 
 );
 
 test.each(rows)('strongroom %s is refused before anything is contacted: %s', async (row, message, variables) => {
-  const connect = vi.spyOn(Socket.prototype, 'connect');
+  const connect = jest.spyOn(Socket.prototype, 'connect');
   const { status, stdout, stderr } = await runProgram(row.split(' '), variables);
   expect([stderr.trim(), stdout, status]).toEqual([message, '', 1]);
   expect(connect).not.toHaveBeenCalled();

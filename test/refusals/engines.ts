@@ -16,8 +16,8 @@ import { PkiIntermediate } from '../../constructs/vault/engines/pki-intermediate
 import { PkiRoot } from '../../constructs/vault/engines/pki-root';
 import { TransitEngine } from '../../constructs/vault/engines/transit-engine';
 import { SecretSource } from '../../constructs/vault/secret-source';
-import { shopRootPem } from '../vault/engines/pki-certificates';
-import { shopRoot } from '../vault/engines/shop-root';
+import { shopRootPem } from '../constructs/vault/engines/pki-certificates';
+import { shopRoot } from '../constructs/vault/engines/shop-root';
 import type { Samples } from './sample';
 
 const aws = (stack: TerraformStack) => new AwsEngine(stack, 'aws', { path: 'shop/aws', region: 'ap-southeast-1' });

@@ -1,6 +1,6 @@
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { authority, sign } from '../../local/region/authority';
+import { authority, sign } from '../../region/authority';
 
 /** Issues certificates for Vault's listener, as cert-manager would. */
 export class Authority {

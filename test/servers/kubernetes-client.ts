@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { request } from 'node:https';
 import { json } from 'node:stream/consumers';
-import type { KubernetesAddress } from '../../local/region/eks';
+import type { KubernetesAddress } from '../../region/eks';
 
 /** The parts of an object that tests read. */
 export interface KubernetesObject {

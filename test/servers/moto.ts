@@ -1,6 +1,6 @@
 import type { Child } from '../../cli/clients/process';
-import { startMoto } from '../../local/region/moto';
-import type { Tool } from '../../local/toolchain';
+import type { Tool } from '../../cli/toolchain/toolchain';
+import { startMoto } from '../../region/moto';
 import { freePort } from './port';
 
 /** An emulated AWS account. moto keeps it in memory. */

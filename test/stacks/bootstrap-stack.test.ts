@@ -1,7 +1,7 @@
 import { dev } from '../../environments/dev';
-import { parseEnvironment } from '../../environments/environment';
 import { synthesize } from '../../synth/synthesize';
 import { synthesizeAll } from '../all-stacks';
+import { parseEnvironment } from '../example/project';
 
 const { environments, stacks } = synthesizeAll();
 const stack = (name: string) => stacks.find((candidate) => candidate.name === name)!;

@@ -1,10 +1,10 @@
 import { tmpdir } from 'node:os';
 import { Testing } from 'cdktf';
-import { parseEnvironment } from '../../environments/environment';
+import { kubernetes } from '../../config/versions';
 import { local } from '../../environments/local';
 import { prod as prodInput } from '../../environments/prod';
-import { kubernetes } from '../../environments/versions';
 import { ClusterStack } from '../../stacks/cluster-stack';
+import { parseEnvironment } from '../example/project';
 import { Template } from '../template';
 
 const prod = parseEnvironment(prodInput);
@@ -75,7 +75,7 @@ test.each(['coredns', 'aws-ebs-csi-driver'])('%s waits for general nodes', (name
   expect(addOn(name).block['depends_on']).toEqual(expect.arrayContaining(generalNodes.map(({ address }) => address)));
 });
 
-test('every add-on has the version of environments/versions.ts', () => {
+test('every add-on has the version of config/versions.ts', () => {
   const newer = cluster({ ...prod, cluster: { ...prod.cluster, kubernetesVersion: '1.36' } });
   expect(newer.resource('aws_eks_cluster')['version']).toBe('1.36');
   expect(
@@ -89,7 +89,7 @@ test('every add-on has the version of environments/versions.ts', () => {
   });
 });
 
-test('every node has the image of environments/versions.ts', () => {
+test('every node has the image of config/versions.ts', () => {
   const newer = cluster({ ...prod, cluster: { ...prod.cluster, kubernetesVersion: '1.36' } });
   const releases = newer.resources('aws_eks_node_group').map((group) => group['release_version']);
   expect(releases).toHaveLength(4);

@@ -1,6 +1,7 @@
 import { TerraformStack, Testing } from 'cdktf';
 import { z } from 'zod';
-import { copiesOf } from '../../access/copies';
+import { copiesOf } from '../../checks/access/copies';
+import type { EnvironmentInput } from '../../config/environment';
 import { addResources } from '../../constructs/delivery/delivery';
 import { Deployment } from '../../constructs/delivery/deployment';
 import { SecretStore } from '../../constructs/delivery/external-secrets';
@@ -9,13 +10,13 @@ import { defineKind, ResourceSet } from '../../constructs/platform/custom-resour
 import { KvEngine } from '../../constructs/vault/engines/kv-engine';
 import { asked } from '../../constructs/vault/engines/kv-field';
 import { Workload, type WorkloadProps } from '../../constructs/vault/workload';
-import { type EnvironmentInput, parseEnvironment } from '../../environments/environment';
 import { local } from '../../environments/local';
 import { prod } from '../../environments/prod';
 import { needsOfDeliveries } from '../../stacks/deliveries';
 import { misplacedObjects } from '../../stacks/object-owners';
 import { synthesize } from '../../synth/synthesize';
 import { synthesizeAll } from '../all-stacks';
+import { parseEnvironment } from '../example/project';
 
 function shop(props: Partial<WorkloadProps> = {}) {
   const stack = new TerraformStack(Testing.app(), 'shop');

@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { KmsKey } from '@cdktf/provider-aws/lib/kms-key';
 import { Testing } from 'cdktf';
-import { loadEnvironments } from '../../environments';
 import { EnvironmentStack } from '../../stacks/environment-stack';
+import { loadEnvironments } from '../example/project';
 
 class KeyStack extends EnvironmentStack {
   constructor(environmentName: string) {

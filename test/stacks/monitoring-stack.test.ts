@@ -1,6 +1,6 @@
 import { customResources } from '../../synth/custom-resources';
 import { synthesizeAll } from '../all-stacks';
-import { deployedMonitoring } from '../monitoring/deployed';
+import { deployedMonitoring } from '../constructs/monitoring/deployed';
 
 test('a monitor that needs a ConfigMap is in the only namespace where the operator watches them, and the CA is published there', () => {
   const stacks = synthesizeAll().stacks.filter(({ environment }) => environment.name === 'prod');

@@ -1,8 +1,8 @@
-import { parseEnvironment } from '../../environments/environment';
 import { prod } from '../../environments/prod';
 import { staging } from '../../environments/staging';
 import { applicationNamespaces, platformNamespaces } from '../../stacks/namespaces';
 import { synthesize } from '../../synth/synthesize';
+import { parseEnvironment } from '../example/project';
 
 const environment = parseEnvironment({
   ...prod,

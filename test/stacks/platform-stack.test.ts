@@ -1,6 +1,6 @@
 import { blocks, texts } from '../../synth/terraform-json';
 import { synthesizeAll } from '../all-stacks';
-import { releaseValues } from '../platform/release-values';
+import { releaseValues } from '../constructs/platform/release-values';
 import type { Block } from '../template';
 
 const { stacks } = synthesizeAll();

@@ -1,23 +1,22 @@
 import { tmpdir } from 'node:os';
 import { Testing } from 'cdktf';
 import { Construct } from 'constructs';
-import { accessReport } from '../../access/report';
+import { accessReport } from '../../checks/access/report';
+import { checkStacks } from '../../checks/guardrails/check';
+import type { Tenant } from '../../config/tenant';
 import { KvEngine } from '../../constructs/vault/engines/kv-engine';
 import { asked } from '../../constructs/vault/engines/kv-field';
 import { Workload } from '../../constructs/vault/workload';
-import { loadEnvironments } from '../../environments';
 import { dev } from '../../environments/dev';
-import { parseEnvironment } from '../../environments/environment';
 import { staging } from '../../environments/staging';
 import { Parcels } from '../../examples/tenant';
 import { WriteOnlySecret } from '../../examples/write-only-secret';
-import { checkStacks } from '../../guardrails/check';
 import { addStacks } from '../../stacks/environment-stacks';
-import { synthesizeApp } from '../../synth/synthesize';
+import { synthesizeApp } from '../../synth/synthesize-app';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { tenants } from '../../tenants';
-import type { Tenant } from '../../tenants/tenant';
 import { synthesizeAll } from '../all-stacks';
+import { example, loadEnvironments, parseEnvironment } from '../example/project';
 
 const { stacks } = synthesizeAll();
 const isMetadata = ({ config }: SynthesizedElement) => String(config['path']).includes('/metadata/');
@@ -64,7 +63,7 @@ test('a database that no tenant connects to is refused', () => {
 test('a new environment has no tenants', () => {
   const { tenants: _, ...rest } = staging;
   const app = Testing.app({ outdir: tmpdir() });
-  addStacks(app, parseEnvironment(rest));
+  addStacks(app, parseEnvironment(rest), example);
   const names = app.node.children.map(({ node }) => node.id);
   expect(names).toContain('staging-vault');
   expect(names.filter((name) => name.includes('tenant'))).toEqual([]);
@@ -104,7 +103,8 @@ describe('a tenant that delivers secrets', () => {
   const stacksWith = (Tenant: Tenant) => {
     Object.assign(tenants, { parcels: Tenant });
     const parcels = 'parcels' as keyof typeof tenants;
-    return synthesizeApp([environment!], (app) => addStacks(app, { ...environment!, tenants: [parcels] })).stacks;
+    return synthesizeApp([environment!], (app) => addStacks(app, { ...environment!, tenants: [parcels] }, example))
+      .stacks;
   };
   afterAll(() => Reflect.deleteProperty(tenants, 'parcels'));
   const releasesIn = (stacks: readonly SynthesizedStack[], part: string) =>

@@ -17,10 +17,10 @@ import { PersonaGroup } from '../../constructs/vault/identity/persona-group';
 import { PasswordPolicy } from '../../constructs/vault/password-policy';
 import { Principal } from '../../constructs/vault/principal';
 import { Workload } from '../../constructs/vault/workload';
-import { loadEnvironments } from '../../environments';
 import { addStacks } from '../../stacks/environment-stacks';
 import { namesTakenTwice } from '../../stacks/unique-names';
 import { tenants } from '../../tenants';
+import { example, loadEnvironments } from '../example/project';
 
 const twoStacks = () => {
   const app = Testing.app({ outdir: tmpdir() });
@@ -165,7 +165,11 @@ describe('a program', () => {
   const problems = (more: readonly string[] = []) => {
     const app = new App({ outdir: tmpdir() });
     for (const environment of environments) {
-      addStacks(app, { ...environment, tenants: [...environment.tenants, ...(more as typeof environment.tenants)] });
+      addStacks(
+        app,
+        { ...environment, tenants: [...environment.tenants, ...(more as typeof environment.tenants)] },
+        example,
+      );
     }
     return app.node.findAll().flatMap(({ node }) => node.validate());
   };

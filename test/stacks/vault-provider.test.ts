@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { TerraformStack, Testing } from 'cdktf';
-import { loadEnvironments } from '../../environments';
 import { vaultProvider } from '../../stacks/vault-provider';
+import { loadEnvironments } from '../example/project';
 
 test.each([
   ['prod', 'https://vault.prod.strongroom.example:8200'],

@@ -2,11 +2,11 @@ import { tmpdir } from 'node:os';
 import { Testing } from 'cdktf';
 import { overlap } from '../../constructs/network/cidr';
 import { subnetPlan } from '../../constructs/network/subnet-plan';
-import { parseEnvironment } from '../../environments/environment';
 import { prod } from '../../environments/prod';
 import { VaultServerStack } from '../../stacks/vault-server-stack';
 import { synthesizeAll } from '../all-stacks';
-import { releaseValues } from '../platform/release-values';
+import { releaseValues } from '../constructs/platform/release-values';
+import { parseEnvironment } from '../example/project';
 import { Template } from '../template';
 
 const { stacks, environments } = synthesizeAll();

@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
-import { loadEnvironments } from '../../environments';
 import { synthesizeDeletable } from '../../synth/deletable';
 import { synthesizeAll } from '../all-stacks';
-import { letsThrough } from '../ci/decide';
+import { letsThrough } from '../constructs/ci/decide';
+import { loadEnvironments } from '../example/project';
 
 const deletable = (name: string) => synthesizeDeletable(loadEnvironments().find((one) => one.name === name)!, tmpdir());
 const { stacks, changed } = deletable('prod');

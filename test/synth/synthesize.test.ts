@@ -5,15 +5,15 @@ import { AwsProvider } from '@cdktf/provider-aws/lib/provider';
 import { SecurityGroup, type SecurityGroupConfig } from '@cdktf/provider-aws/lib/security-group';
 import { App, Lazy, LocalBackend, TerraformIterator, TerraformStack, TerraformVariable } from 'cdktf';
 import { Construct } from 'constructs';
-import { loadEnvironments } from '../../environments';
 import { prod } from '../../environments/prod';
 import { addStacks } from '../../stacks/environment-stacks';
-import { synthesizeApp } from '../../synth/synthesize';
+import { synthesizeApp } from '../../synth/synthesize-app';
+import { example, loadEnvironments } from '../example/project';
 
 const outdir = mkdtempSync(join(tmpdir(), 'strongroom-synthesize-'));
 afterAll(() => rmSync(outdir, { recursive: true }));
 const environments = loadEnvironments([prod]);
-const add = (app: App) => addStacks(app, environments[0]!);
+const add = (app: App) => addStacks(app, environments[0]!, example);
 const read = (folder: string, file: string) => readFileSync(join(folder, file), 'utf8');
 const contentOf = (folder: string, file: string) =>
   file.endsWith('.json') ? JSON.parse(read(folder, file)) : read(folder, file);

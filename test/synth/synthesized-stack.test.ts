@@ -1,4 +1,4 @@
-import { stackOf } from '../guardrails/findings';
+import { stackOf } from '../checks/guardrails/findings';
 
 test('elements have their Terraform address and construct path', () => {
   const stack = stackOf({

@@ -1,5 +1,5 @@
 import { GetBucketVersioningCommand, GetObjectCommand, paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
-import { failure, ok, warning } from '../../../compliance/finding';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
 import { stateBucket } from '../../../stacks/names';
 import { awsAccess, awsRefusal, callerIdentity } from '../../clients/aws';
 import { counted } from '../../output';

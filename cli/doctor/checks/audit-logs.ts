@@ -1,6 +1,6 @@
 import { paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
-import { failure, ok, warning } from '../../../compliance/finding';
-import type { Environment } from '../../../environments/environment';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
+import type { Environment } from '../../../config/environment';
 import { auditBucket } from '../../../stacks/names';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import type { Check } from '../check';

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { connect, type PeerCertificate } from 'node:tls';
-import { failure, ok, warning } from '../../../compliance/finding';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
+import { UserError } from '../../../constructs/user-error';
 import { locate } from '../../clients/vault-connection';
 import { type Check, dateOf, daysUntil } from '../check';
 
@@ -9,7 +10,7 @@ export const certificate: Check = {
   why: 'When the certificate of the listener expires, no client and no other node can connect to Vault.',
   run: async ({ stacks, variables, now }) => {
     const { address, ca } = locate(stacks, variables);
-    if (!address.startsWith('https:')) throw new Error(`${address} does not use TLS.`);
+    if (!address.startsWith('https:')) throw new UserError(`${address} does not use TLS.`);
     const { certificate, error } = await readCertificate(new URL(address), ca);
     const [from, until] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
     const fix =
@@ -42,8 +43,8 @@ function readCertificate({ hostname, port }: URL, ca?: string): Promise<Received
       resolve({ certificate, ...(!socket.authorized && { error: String(socket.authorizationError) }) });
     });
     socket.once('error', ({ code, message }: NodeJS.ErrnoException) =>
-      reject(new Error(`No TLS connection to ${host} (${code ?? message}).`)),
+      reject(new UserError(`No TLS connection to ${host} (${code ?? message}).`)),
     );
-    socket.once('timeout', () => socket.destroy(new Error('timeout after 5 s')));
+    socket.once('timeout', () => socket.destroy(new UserError('timeout after 5 s')));
   });
 }

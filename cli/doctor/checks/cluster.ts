@@ -1,7 +1,7 @@
 import { DescribeAddonCommand, EKSClient } from '@aws-sdk/client-eks';
-import { failure, ok, warning } from '../../../compliance/finding';
-import { imageName, locateImage } from '../../../constructs/platform/image';
-import { images, kubernetes, upgradeNoticeDays } from '../../../environments/versions';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
+import { upgradeNoticeDays } from '../../../config/versions';
+import { imageOf, versionsOf } from '../../../config/versions-of';
 import { nameOf } from '../../../stacks/names';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { findCluster, type KubernetesObject, kubectlOf, trueCondition } from '../../clients/kubectl';
@@ -25,7 +25,7 @@ export const cluster: Check = {
         `${deploy}, or correct cluster.kubernetesVersion`,
       );
     }
-    const { standardSupportEnds } = kubernetes[kubernetesVersion];
+    const { standardSupportEnds } = versionsOf(environment).kubernetes;
     if (!standardSupportEnds) return ok(`Kubernetes ${version}; the end of its support is not announced`);
     const days = daysUntil(new Date(standardSupportEnds), now);
     const fix = 'raise cluster.kubernetesVersion, one minor version at a time';
@@ -37,11 +37,11 @@ export const cluster: Check = {
 
 export const addOns: Check = {
   id: 'add-ons',
-  why: 'Only the versions in environments/versions.ts are tested together.',
+  why: 'An add-on that differs from the program was changed by hand, or has not been deployed yet.',
   run: async ({ environment }) => {
     const eks = new EKSClient(awsAccess(environment));
     const clusterName = nameOf(environment);
-    const expected = Object.entries(kubernetes[environment.cluster.kubernetesVersion].addOns);
+    const expected = Object.entries(versionsOf(environment).kubernetes.addOns);
     const [unhealthy, different]: [string[], string[]] = [[], []];
     for (const [addonName, version] of expected) {
       const answer = await eks.send(new DescribeAddonCommand({ clusterName, addonName })).catch((error: Error) => {
@@ -55,7 +55,7 @@ export const addOns: Check = {
     const deploy = `deploy the stack ${environment.name}-cluster`;
     if (unhealthy.length > 0) return failure(unhealthy.join(', '), `see aws eks describe-addon; then ${deploy}`);
     if (different.length > 0) return warning(different.join(', '), deploy);
-    return ok(`${counted(expected.length, 'add-on')} as in environments/versions.ts`);
+    return ok(`${counted(expected.length, 'add-on')} as in the program`);
   },
 };
 
@@ -121,7 +121,7 @@ interface WorkloadList {
 
 export const releases: Check = {
   id: 'releases',
-  why: 'A chart or image that differs from environments/versions.ts was changed by hand, or has not been deployed yet.',
+  why: 'A chart or image that differs from the program was changed by hand, or has not been deployed yet.',
   run: async ({ environment, stacks }) => {
     const kubectl = await kubectlOf(environment);
     const workloads = await kubectl.get<WorkloadList>('deployments,statefulsets,services', '--all-namespaces');
@@ -138,7 +138,7 @@ export const releases: Check = {
     });
     const selector = 'app.kubernetes.io/name=vault,component=server';
     const pods = await kubectl.get<WorkloadList>('pods', '--all-namespaces', '-l', selector);
-    const vaultImage = imageName(locateImage(images.vault, environment.images));
+    const vaultImage = imageOf(environment, 'vault');
     for (const { metadata, spec } of pods.items) {
       const image = spec?.containers?.find(({ name }) => name === 'vault')?.image;
       if (image !== vaultImage) differences.push(`${metadata.name} runs ${image} instead of ${vaultImage}`);

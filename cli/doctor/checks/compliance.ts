@@ -1,7 +1,7 @@
-import { type ComplianceCheck, complianceChecks } from '../../../compliance/checks';
-import type { Declared } from '../../../compliance/declared';
+import { type ComplianceCheck, complianceChecks } from '../../../checks/compliance/checks';
+import type { Environment } from '../../../config/environment';
 import { complianceJobName } from '../../../constructs/compliance/compliance-job';
-import type { Environment } from '../../../environments/environment';
+import type { Declared } from '../../../constructs/compliance/declared';
 import { synthesize } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { blocks } from '../../../synth/terraform-json';

@@ -1,7 +1,7 @@
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { DescribeSecretCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
-import { type Finding, failure, ok, warning } from '../../../compliance/finding';
-import type { Environment } from '../../../environments/environment';
+import { type Finding, failure, ok, warning } from '../../../checks/compliance/finding';
+import type { Environment } from '../../../config/environment';
 import { recoveryKeyAlias, recoveryShareName, unsealKeyAlias } from '../../../stacks/names';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { counted } from '../../output';

@@ -1,6 +1,6 @@
-import { type Finding, failure, ok, warning } from '../../../compliance/finding';
+import { type Finding, failure, ok, warning } from '../../../checks/compliance/finding';
+import type { Environment } from '../../../config/environment';
 import { longestInterval } from '../../../constructs/cron';
-import type { Environment } from '../../../environments/environment';
 import { SnapshotStore } from '../../snapshot/store';
 import type { Check, Context } from '../check';
 

@@ -1,4 +1,4 @@
-import { failure, ok, warning } from '../../../compliance/finding';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
 import { connect } from '../../clients/vault-connection';
 import { counted } from '../../output';
 import { lookUpAccessor, type Token } from '../../root/root-token';

@@ -1,5 +1,6 @@
-import { failure, ok, warning } from '../../../compliance/finding';
-import { images } from '../../../environments/versions';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
+import { versionsOf } from '../../../config/versions-of';
+import { UserError } from '../../../constructs/user-error';
 import { readAutopilot } from '../../clients/autopilot';
 import { connect, reach } from '../../clients/vault-connection';
 import { counted } from '../../output';
@@ -30,21 +31,22 @@ export const vault: Check = {
 
 export const vaultVersion: Check = {
   id: 'vault-version',
-  why: 'Only the version in environments/versions.ts is tested.',
-  run: async ({ environment: { name }, stacks, variables }) => {
+  why: 'A version that the program does not name was set by hand, or has not been deployed yet.',
+  run: async ({ environment, stacks, variables }) => {
+    const { name } = environment;
     const { version } = await reach(stacks, variables)
       .vault.health()
       .catch(() => {
-        throw new Error('Vault does not answer.');
+        throw new UserError('Vault does not answer.');
       });
-    const { tag } = images.vault;
+    const { tag } = versionsOf(environment).images.vault;
     const difference = compareVersions(version, tag);
     if (difference === 0) return ok(version);
     return warning(
-      `runs ${version}, but environments/versions.ts has ${tag}`,
+      `runs ${version}, but the program has ${tag}`,
       difference < 0
         ? `deploy the stack ${name}-vault-server, then run: npx strongroom roll ${name}`
-        : `set ${version} in environments/versions.ts; an older Vault may not be able to read its data`,
+        : `set versions.images.vault to '${version}'; an older Vault may not be able to read its data`,
     );
   },
 };

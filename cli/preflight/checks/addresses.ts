@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { ok, warning } from '../../../compliance/finding';
+import { ok, warning } from '../../../checks/compliance/finding';
 import type { SynthesizedElement } from '../../../synth/synthesized-stack';
 import type { Check } from '../../doctor/check';
 

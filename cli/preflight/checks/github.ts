@@ -1,4 +1,5 @@
-import { failure, ok, warning } from '../../../compliance/finding';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
+import { UserError } from '../../../constructs/user-error';
 import type { Check } from '../../doctor/check';
 
 export const github: Check = {
@@ -15,9 +16,9 @@ export const github: Check = {
       const answer = await fetch(`https://api.github.com/${path}`, {
         headers,
         signal: AbortSignal.timeout(10_000),
-      }).catch(() => Promise.reject(new Error('GitHub cannot be reached from here.')));
+      }).catch(() => Promise.reject(new UserError('GitHub cannot be reached from here.')));
       if (answer.status === 404) return undefined;
-      if (!answer.ok) throw new Error(`GitHub answers with ${answer.status}. Set GITHUB_TOKEN to a valid token.`);
+      if (!answer.ok) throw new UserError(`GitHub answers with ${answer.status}. Set GITHUB_TOKEN to a valid token.`);
       return (await answer.json()) as Readonly<Record<string, unknown>>;
     };
     const name = (await ask(`repositories/${repositoryId}`))?.['full_name'];

@@ -1,4 +1,4 @@
-import { failure, ok } from '../../../compliance/finding';
+import { failure, ok } from '../../../checks/compliance/finding';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Check } from '../../doctor/check';
 
@@ -8,10 +8,7 @@ export const issuers: Check = {
   run: async ({ stacks }) => {
     const wrong = await wrongIssuers(stacks);
     if (wrong.length > 0)
-      return failure(
-        wrong.join('; '),
-        'correct the URL in the environment, in environments/organization.ts, or in the tenant',
-      );
+      return failure(wrong.join('; '), 'correct the URL in the environment, in the organization, or in the tenant');
     return ok(issuersOf(stacks).join(', ') || 'none');
   },
 };

@@ -3,9 +3,9 @@ import {
   GetServiceQuotaCommand,
   ServiceQuotasClient,
 } from '@aws-sdk/client-service-quotas';
-import { type Finding, failure, ok, warning } from '../../../compliance/finding';
-import type { Environment } from '../../../environments/environment';
-import { vcpusOf } from '../../../environments/schema/instance-types';
+import { type Finding, failure, ok, warning } from '../../../checks/compliance/finding';
+import type { Environment } from '../../../config/environment';
+import { vcpusOf } from '../../../config/schema/instance-types';
 import type { SynthesizedElement } from '../../../synth/synthesized-stack';
 import { blocks, texts } from '../../../synth/terraform-json';
 import { awsAccess, awsRefusal } from '../../clients/aws';

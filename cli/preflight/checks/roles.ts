@@ -1,4 +1,4 @@
-import { ok, warning } from '../../../compliance/finding';
+import { ok, warning } from '../../../checks/compliance/finding';
 import { NamedRoles } from '../../bootstrap/named-roles';
 import type { Check } from '../../doctor/check';
 

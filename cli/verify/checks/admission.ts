@@ -1,7 +1,7 @@
 import { dirname } from 'node:path/posix';
-import { failure, ok, warning } from '../../../compliance/finding';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
+import { admittedObjects, approvedFolder, refusedObjects } from '../../../checks/scans/admission-examples';
 import { admissionRules } from '../../../constructs/platform/admission-rules';
-import { admittedObjects, approvedFolder, refusedObjects } from '../../../scans/admission-examples';
 import type { SecurityTest } from '../test-cluster';
 
 export const admission: SecurityTest = {

@@ -1,4 +1,4 @@
-import { failure, ok } from '../../../compliance/finding';
+import { failure, ok } from '../../../checks/compliance/finding';
 import { releaseName } from '../../../constructs/vault-server/names';
 import { platform } from '../../../stacks/names';
 import { blocks } from '../../../synth/terraform-json';

@@ -1,4 +1,4 @@
-import { failure, ok, warning } from '../../../compliance/finding';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
 import { platform } from '../../../stacks/names';
 import type { KubernetesObject } from '../../clients/kubectl';
 import type { SecurityTest } from '../test-cluster';

@@ -1,4 +1,4 @@
-import { failure, ok } from '../../../compliance/finding';
+import { failure, ok } from '../../../checks/compliance/finding';
 import { dailyBackup } from '../../../constructs/backup/velero';
 import { platform } from '../../../stacks/names';
 import { poll } from '../../poll';

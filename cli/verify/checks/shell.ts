@@ -1,4 +1,4 @@
-import { failure, ok, warning } from '../../../compliance/finding';
+import { failure, ok, warning } from '../../../checks/compliance/finding';
 import { stackName } from '../../../constructs/monitoring/names';
 import { shellTest } from '../../../constructs/runtime-security/rules';
 import { platform } from '../../../stacks/names';

@@ -1,3 +1,4 @@
+import { UserError } from '../../user-error';
 import { mergeRules } from './merge';
 import type { Operation } from './operations';
 import { ParameterCheck, type RefusedParameter, type RequestData } from './parameters';
@@ -94,11 +95,11 @@ export class Acl {
   private readonly root: boolean;
   private readonly slashFirst: boolean;
 
-  /** @throws Error when `root` is not the only policy, or a template has a value that Vault refuses. */
+  /** @throws UserError when `root` is not the only policy, or a template has a value that Vault refuses. */
   constructor(policies: readonly Policy[], options: AclOptions = {}) {
     this.root = policies.some(({ name }) => name === 'root');
     if (this.root && policies.length > 1) {
-      throw new Error('Vault refuses other policies beside root. Use root alone, or remove it.');
+      throw new UserError('Vault refuses other policies beside root. Use root alone, or remove it.');
     }
     this.slashFirst = options.listOrder === 'openbao';
     const compiled = mergeAll(policies, options).map((merged) => ({

@@ -1,3 +1,5 @@
+import { UserError } from '../../user-error';
+
 export interface Token {
   readonly type: 'name' | 'string' | 'number' | 'sign' | 'end';
   readonly value: string | number;
@@ -111,5 +113,5 @@ function numberOf(text: string, line: number): number {
 }
 
 export function fail(line: number, message: string): never {
-  throw new Error(`line ${line}: ${message}`);
+  throw new UserError(`line ${line}: ${message}`);
 }

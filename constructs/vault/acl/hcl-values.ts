@@ -1,3 +1,4 @@
+import { UserError } from '../../user-error';
 import type { HclValue } from './hcl';
 
 export type Values = Readonly<Record<string, HclValue>>;
@@ -5,10 +6,10 @@ export type Values = Readonly<Record<string, HclValue>>;
 export function namesOf(values: Values, key: string): readonly string[] {
   const value = values[key];
   if (value === undefined) return [];
-  if (value.kind !== 'list') throw new Error(`${key} must be a list. Write ${key} = ["…"].`);
+  if (value.kind !== 'list') throw new UserError(`${key} must be a list. Write ${key} = ["…"].`);
   return value.values.map((item) => {
     if (item.kind !== 'literal' || typeof item.value === 'boolean')
-      throw new Error(`${key} must be a list of strings.`);
+      throw new UserError(`${key} must be a list of strings.`);
     return String(item.value);
   });
 }
@@ -16,7 +17,7 @@ export function namesOf(values: Values, key: string): readonly string[] {
 export function textOf<Key extends string>(values: Values, key: Key): { readonly [key in Key]?: string } {
   const value = values[key];
   if (value === undefined) return {};
-  if (value.kind !== 'literal' || typeof value.value === 'boolean') throw new Error(`${key} must be a string.`);
+  if (value.kind !== 'literal' || typeof value.value === 'boolean') throw new UserError(`${key} must be a string.`);
   return { [key]: String(value.value) } as { readonly [key in Key]?: string };
 }
 
@@ -32,7 +33,7 @@ export function secondsOf(value: HclValue, key: string): number {
   if (/^-?\d+(\.\d+)?$/.test(text) && (typeof given === 'number' || !text.includes('.'))) return Number(text);
   if (/^\d+d$/.test(text)) return Number.parseInt(text, 10) * 86_400;
   if (!/^((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+$/.test(text)) {
-    throw new Error(
+    throw new UserError(
       `error parsing ${key}: '${text}' is not a duration. Write seconds, or a text such as "90s" or "1h".`,
     );
   }

@@ -1,3 +1,4 @@
+import { UserError } from '../../user-error';
 import { controlGroupOf } from './control-group';
 import { type HclObject, type HclValue, parseHcl } from './hcl';
 import { fail } from './hcl-lexer';
@@ -20,7 +21,7 @@ const LEGACY: Readonly<Record<string, readonly (Capability | 'deny')[]>> = {
 /**
  * Reads the text of a policy, in HCL or JSON.
  *
- * @throws Error that begins with the line, if Vault would refuse the text or ignore a part of it.
+ * @throws UserError that begins with the line, if Vault would refuse the text or ignore a part of it.
  */
 export function parse(text: string): PolicyDocument {
   const document = new PolicyDocument();
@@ -88,20 +89,20 @@ function ruleOf(path: string, object: HclObject, line: number): PolicyRule {
 function capabilitiesOf(values: Values): readonly (Capability | 'deny')[] {
   const { policy } = textOf(values, 'policy');
   const legacy = policy === undefined ? [] : Object.hasOwn(LEGACY, policy) && LEGACY[policy];
-  if (!legacy) throw new Error(`invalid policy "${policy}". Use capabilities instead.`);
+  if (!legacy) throw new UserError(`invalid policy "${policy}". Use capabilities instead.`);
   if (policy === 'deny') return legacy;
   const given = [...namesOf(values, 'capabilities'), ...legacy];
   const checked = given.includes('deny') ? given.slice(0, given.indexOf('deny') + 1) : given;
   return checked.map((name) => {
     const capability = [...CAPABILITIES, 'deny' as const].find((known) => known === name);
-    if (!capability) throw new Error(`invalid capability "${name}". Use ${CAPABILITIES.join(', ')} or deny.`);
+    if (!capability) throw new UserError(`invalid capability "${name}". Use ${CAPABILITIES.join(', ')} or deny.`);
     return capability;
   });
 }
 
 function limitsOf(values: Values, key: string): ParameterLimits {
   const value = values[key]!;
-  if (value.kind !== 'object') throw new Error(`${key} must be an object. Write ${key} = { "name" = ["value"] }.`);
+  if (value.kind !== 'object') throw new UserError(`${key} must be an object. Write ${key} = { "name" = ["value"] }.`);
   const limits = new Map<string, readonly ParameterValue[]>();
   for (const { keys, value: listed, line } of value.items) {
     const name = keys.join(' ').toLowerCase();

@@ -1,3 +1,4 @@
+import { UserError } from '../../user-error';
 import { templateProblem, trimTemplates } from './templates';
 
 /** In the order of Vault's `sys/capabilities`. */
@@ -70,12 +71,12 @@ export function denies(rule: PolicyRule): boolean {
 /**
  * Returns a rule in its {@link normalRule normal form}.
  *
- * @throws Error if Vault would refuse the stanza.
+ * @throws UserError if Vault would refuse the stanza.
  */
 export function checkedRule(rule: PolicyRule): PolicyRule {
   const normal = normalRule(rule);
   const problem = problemOf(normal);
-  if (problem) throw new Error(`path "${normal.path}": ${problem}`);
+  if (problem) throw new UserError(`path "${normal.path}": ${problem}`);
   return normal;
 }
 

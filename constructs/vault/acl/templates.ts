@@ -1,3 +1,5 @@
+import { UserError } from '../../user-error';
+
 /**
  * Identity of a client, by directive: `{ 'identity.entity.id': '…', 'identity.entity.aliases.auth_jwt_1.name': '…' }`. Vault has no value
  * for directives that are missing here.
@@ -43,7 +45,7 @@ export function templateProblem(path: string): string | undefined {
  * Fills in the templates of a path for one identity. Returns `undefined` if a value is missing, because Vault then ignores the stanza.
  *
  * @param denySlash Value of the server option `deny_slash_in_templated_paths`.
- * @throws Error if a value contains a wildcard, or a slash that `denySlash` forbids. Vault then refuses every request of this identity
+ * @throws UserError if a value contains a wildcard, or a slash that `denySlash` forbids. Vault then refuses every request of this identity
  * (since 1.19.17, 1.20.11, 1.21.6 and 2.0.1; earlier versions widened the rule).
  */
 export function renderTemplates(path: string, identity: Identity, denySlash: boolean): string | undefined {
@@ -54,7 +56,7 @@ export function renderTemplates(path: string, identity: Identity, denySlash: boo
     if (value === '') found = false;
     const forbidden = denySlash ? /[*+/]/ : /[*+]/;
     if (forbidden.test(value)) {
-      throw new Error(
+      throw new UserError(
         `path "${path}": ${directive} is '${value}', and Vault refuses ${denySlash ? "'*', '+' and '/'" : "'*' and '+'"} in ` +
           'templates. Use an ID, or change the value.',
       );

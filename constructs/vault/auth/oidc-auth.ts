@@ -4,6 +4,7 @@ import type { Construct, IConstruct } from 'constructs';
 import { z } from 'zod';
 import { text } from '../../formats';
 import type { PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { issuerUrl, listOf } from '../formats';
 import { AuthMethod, authPath } from './auth-method';
 import { tokenLifetime } from './token-lifetime';
@@ -86,7 +87,7 @@ export class OidcAuth extends AuthMethod {
   claimGroup(group: string, persona: IConstruct): void {
     const other = this.groups.get(group);
     if (other) {
-      throw new Error(
+      throw new UserError(
         `${persona.node.path}: oidc.group: '${group}' is the group of ${other.node.path} already. Use a group of its own for each persona.`,
       );
     }

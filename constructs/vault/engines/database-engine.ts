@@ -2,6 +2,7 @@ import { Mount } from '@cdktf/provider-vault/lib/mount';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { checkProps, newId, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import type { Duration } from '../duration';
 import { leaseTtl, mountPath } from '../formats';
 
@@ -46,7 +47,7 @@ export class DatabaseEngine extends Construct {
    */
   claimRole(name: string): void {
     if (this.roles.has(name)) {
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: name: '${name}' is a role already. All connections of '${this.path}/' share their names: use another.`,
       );
     }

@@ -4,6 +4,7 @@ import { isCron } from '../../cron';
 import { shown } from '../../explain';
 import { text } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { checkArgument } from '../arguments';
 import { Duration } from '../duration';
 import { durationBetween } from '../formats';
@@ -52,7 +53,7 @@ export class DatabaseStaticRole extends DatabaseCredentials {
     checkArgument(this, 'rotation', rotation instanceof Duration ? period : scheduled, rotation);
     const { passwordPolicy, username: own } = connection.props;
     if (username === own) {
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: username: '${own}' is Vault's own account. Use the account of an application.`,
       );
     }
@@ -60,7 +61,7 @@ export class DatabaseStaticRole extends DatabaseCredentials {
       (one) => one instanceof DatabaseStaticRole && one.username === username,
     );
     if (other) {
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: username: '${username}' has the role '${other.node.id}', and each would change the password. Grant that role.`,
       );
     }

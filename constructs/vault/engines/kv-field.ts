@@ -1,4 +1,5 @@
 import { shown } from '../../explain';
+import { UserError } from '../../user-error';
 
 /** Where the value of a field comes from. Create one with {@link asked}, {@link writtenAt}, {@link random} or {@link text}. */
 export type KvField = 'asked' | 'written-at' | `random:${number}` | `text:${string}`;
@@ -19,13 +20,13 @@ export const writtenAt: KvField = 'written-at';
  */
 export function random(bytes: number): KvField {
   if (Number.isInteger(bytes) && bytes >= 16 && bytes <= 1024) return `random:${bytes}`;
-  throw new Error(`random: ${shown(bytes)} is not a number of bytes for a secret. Use 16 to 1024.`);
+  throw new UserError(`random: ${shown(bytes)} is not a number of bytes for a secret. Use 16 to 1024.`);
 }
 
 /** A fixed value that is not secret, such as an address. It is visible in code, plans and state. @param value Without blanks. */
 export function text(value: string): KvField {
   if (typeof value === 'string' && /^\S+$/.test(value)) return `text:${value}`;
-  throw new Error(`text: ${shown(value)} is not a text without blanks. Remove the blanks, or use asked.`);
+  throw new UserError(`text: ${shown(value)} is not a text without blanks. Remove the blanks, or use asked.`);
 }
 
 /** The label that Vault stores with a secret, for example `api_key=random:64 created_at=written-at`. `strongroom seed` reads it. */
@@ -40,14 +41,14 @@ export function parseFields(label: string): KvFields {
   const fields = label.split(' ').map((part): [string, KvField] => {
     const [, name, source] = /^([\w.-]+)=(\S+)$/.exec(part) ?? [];
     if (!name || !source) {
-      throw new Error(
+      throw new UserError(
         `'${part}' is not a field of the label '${label}'. Write name=source, with one blank between fields.`,
       );
     }
     return [name, parseField(source)];
   });
   const named = Object.fromEntries(fields);
-  if (Object.keys(named).length < fields.length) throw new Error(`The label '${label}' has one field twice.`);
+  if (Object.keys(named).length < fields.length) throw new UserError(`The label '${label}' has one field twice.`);
   return named;
 }
 
@@ -57,5 +58,5 @@ export function parseField(source: string): KvField {
   const [, kind, value = ''] = /^(random|text):(.+)$/.exec(source) ?? [];
   if (kind === 'text') return text(value);
   if (kind === 'random') return random(Number(value));
-  throw new Error(`'${source}' is not a source. Use ${asked}, ${writtenAt}, random:<bytes> or text:<value>.`);
+  throw new UserError(`'${source}' is not a source. Use ${asked}, ${writtenAt}, random:<bytes> or text:<value>.`);
 }

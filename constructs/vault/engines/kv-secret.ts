@@ -5,6 +5,7 @@ import { Delivery, type DeliveryProps, type Source } from '../../delivery/delive
 import type { SecretStore } from '../../delivery/external-secrets';
 import { secretSuffix, text } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import type { Capability } from '../acl/policy-document';
 import { newName } from '../arguments';
 import { Duration } from '../duration';
@@ -123,7 +124,7 @@ export class KvSecret<Fields extends KvFields = KvFields> extends Construct {
     checkProps(this, schema, props);
     const { maxVersions = engine.maxVersions } = props;
     if (maxVersions < engine.maxVersions) {
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: maxVersions: ${maxVersions} has no effect, because the engine keeps ${engine.maxVersions} of each secret. ` +
           'Use a higher number, or lower that of the engine.',
       );

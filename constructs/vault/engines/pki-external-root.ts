@@ -4,6 +4,7 @@ import { TerraformOutput } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { checkProps, newId, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { checkArgument } from '../arguments';
 import { Duration } from '../duration';
 import { certificates } from '../formats';
@@ -82,7 +83,7 @@ export class PkiExternalRoot extends Construct implements PkiSigner {
     if (signedCertificate === undefined) return undefined;
     checkArgument(generation, 'signedCertificate', authority, signedCertificate);
     const mistake = this.mistakeIn(new X509Certificate(signedCertificate), commonName, ttl);
-    if (mistake) throw new Error(`${generation.node.path}: signedCertificate: ${mistake}`);
+    if (mistake) throw new UserError(`${generation.node.path}: signedCertificate: ${mistake}`);
     return `${signedCertificate.trim()}\n`;
   }
 

@@ -3,6 +3,7 @@ import { PkiSecretBackendIntermediateSetSigned } from '@cdktf/provider-vault/lib
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { checkProps, newId, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { mountPath } from '../formats';
 import type { Grant } from '../grant';
 import { grant, type Principal } from '../principal';
@@ -118,7 +119,7 @@ export class PkiIntermediate extends Construct {
     const signed = [...issuers].filter(([, issuer]) => issuer !== undefined).map(([name]) => name);
     const { name } = this.signing;
     if (signed.length === 0 || signed.includes(name)) return;
-    throw new Error(
+    throw new UserError(
       `${this.node.path}: default: '${name}' has no signedCertificate yet. Use ${signed.join(' or ')} until it has one.`,
     );
   }

@@ -6,6 +6,7 @@ import { CertificateSigner } from '../../delivery/cert-manager';
 import { Delivery, type DeliveryProps } from '../../delivery/delivery';
 import { text } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { newName } from '../arguments';
 import { checkLifetime, Duration } from '../duration';
 import { durationBetween, listOf } from '../formats';
@@ -149,7 +150,8 @@ export class PkiRole extends Construct {
     props: Omit<DeliveryProps<never, 'operator' | 'agent' | 'cert-manager'>, 'env' | 'fields'>,
   ): void {
     const { names, ttl, key = 'ec-256' } = this.props;
-    if (!names) throw new Error(`${this.node.path}: names: is missing. A certificate for a Secret needs at least one.`);
+    if (!names)
+      throw new UserError(`${this.node.path}: names: is missing. A certificate for a Secret needs at least one.`);
     const fields = ['certificate', 'private_key', 'ca_chain'];
     const source = { mount: this.engine.path, path: this.name, fields, certificate: { names, ttl, key } };
     const delivery = new Delivery(workload, { kind: 'certificate', ...source }, props);
@@ -164,7 +166,8 @@ export class PkiRole extends Construct {
 
   /** Lets `principal` get keys (EAB) for ACME accounts. The directory URL ends in `<mount>/roles/<role>/acme/directory`. */
   grantAcmeAccounts(principal: Principal): Grant {
-    if (!this.props.acme) throw new Error(`${this.node.path}: the role does not allow ACME. Set 'acme: true' on it.`);
+    if (!this.props.acme)
+      throw new UserError(`${this.node.path}: the role does not allow ACME. Set 'acme: true' on it.`);
     return grant(this, principal, `${this.engine.path}/roles/${this.name}/acme/new-eab`, 'update');
   }
 
@@ -172,7 +175,7 @@ export class PkiRole extends Construct {
   private checkAgainst({ path, signing, allowsAcme }: PkiIntermediate): void {
     const { names = [], subdomainsOf = [], acme } = this.props;
     if (acme && !allowsAcme)
-      throw new Error(`${this.node.path}: acme: '${path}' has no ACME. Set acme on its PkiIntermediate.`);
+      throw new UserError(`${this.node.path}: acme: '${path}' has no ACME. Set acme on its PkiIntermediate.`);
     checkLifetime(
       this,
       this.props,
@@ -184,7 +187,7 @@ export class PkiRole extends Construct {
       (name) => permitted && !permitted.some((one) => name === one || name.endsWith(`.${one}`)),
     );
     if (!outside) return;
-    throw new Error(
+    throw new UserError(
       `${this.node.path}: ${names.includes(outside) ? 'names' : 'subdomainsOf'}: '${signing.name}' cannot sign '${outside}'. ` +
         `Use a name in ${permitted?.join(' or ')}.`,
     );

@@ -4,6 +4,7 @@ import { PkiSecretBackendRootSignIntermediate } from '@cdktf/provider-vault/lib/
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { checkProps, newId, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { Duration } from '../duration';
 import { durationBetween, mountPath } from '../formats';
 import type { PkiGenerationSettings } from './pki-generation';
@@ -84,7 +85,7 @@ export class PkiRoot extends Construct implements PkiSigner {
     settings: PkiGenerationSettings,
   ): string {
     if (settings.signedCertificate !== undefined) {
-      throw new Error(
+      throw new UserError(
         `${generation.node.path}: signedCertificate: '${this.path}' signs the request itself. Remove the certificate, or use a PkiExternalRoot.`,
       );
     }

@@ -2,6 +2,7 @@ import { TransitSecretBackendKey } from '@cdktf/provider-vault/lib/transit-secre
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { checkProps, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { newName } from '../arguments';
 import { Duration } from '../duration';
 import { durationBetween } from '../formats';
@@ -123,7 +124,7 @@ export class TransitKey extends Construct {
   private require(ability: Ability, what: string): void {
     if (this.abilities.includes(ability)) return;
     const able = types.filter((type) => (ABILITIES[type] as readonly Ability[]).includes(ability));
-    throw new Error(
+    throw new UserError(
       `${this.node.path}: keys of this type cannot ${what}, only ${this.abilities.join(' and ')}. ` +
         `Use a key of another type: ${able.join(', ')}.`,
     );

@@ -6,6 +6,7 @@ import { Construct } from 'constructs';
 import { z } from 'zod';
 import { text } from '../../formats';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../../props';
+import { UserError } from '../../user-error';
 import { checkArgument } from '../arguments';
 import { AwsLogin } from '../auth/aws-login';
 import { OidcAuth } from '../auth/oidc-auth';
@@ -55,7 +56,7 @@ export class PersonaGroup extends Construct {
     checkProps(this, schema, props);
     const { oidc, aws } = props;
     if (aws && aws.node.scope !== principal) {
-      throw new Error(
+      throw new UserError(
         `${this.node.path}: aws: ${aws.node.path} is the login of another principal. Give one of ${principal.node.path}.`,
       );
     }

@@ -1,9 +1,9 @@
 import { NamedRoles } from '../../../cli/bootstrap/named-roles';
 import { policyJson } from '../../../constructs/aws/policy';
-import { parseEnvironment } from '../../../environments/environment';
 import { staging } from '../../../environments/staging';
 import { synthesizeAll } from '../../all-stacks';
-import { decide } from '../../ci/decide';
+import { decide } from '../../constructs/ci/decide';
+import { parseEnvironment } from '../../example/project';
 import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
 import { useAws } from '../use-aws';
 

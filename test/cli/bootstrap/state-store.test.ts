@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type State, StateStore } from '../../../cli/bootstrap/state-store';
-import { loadEnvironments } from '../../../environments';
+import { loadEnvironments } from '../../example/project';
 
 const folder = mkdtempSync(join(tmpdir(), 'state-store-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 import type { Server } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { listen } from '../../../local/region/listen';
+import { listen } from '../../../region/listen';
 // Loading the program takes longer than a test may.
 import '../../../cli/ci/login';
 import { runProgram, SECRET } from '../run-program';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Review } from '../../../cli/plan/review';
-import { listen } from '../../../local/region/listen';
+import { listen } from '../../../region/listen';
 import { runProgram } from '../run-program';
 
 /** The end-to-end run has the same for GitHub. */

@@ -55,12 +55,12 @@ test.each<[Error, string]>([
   [error('ThrottlingException'), 'Cannot read x: AWS is throttling requests. Try again in a minute.'],
   [error('ValidationException', 'x is too long'), 'Cannot read x: ValidationException: x is too long'],
 ])('%s becomes: %s', (given, sentence) => {
-  vi.stubEnv('AWS_ACCESS_KEY_ID', '');
+  process.env['AWS_ACCESS_KEY_ID'] = '';
   expect(awsRefusal('Cannot read x', given).message).toBe(sentence);
 });
 
 test('expired credentials in variables have to be replaced there', () => {
-  vi.stubEnv('AWS_ACCESS_KEY_ID', 'expired');
+  process.env['AWS_ACCESS_KEY_ID'] = 'expired';
   expect(awsRefusal('Cannot read x', error('ExpiredToken')).message).toMatch(
     /^The login to AWS has expired\. Replace the credentials in AWS_ACCESS_KEY_ID /,
   );

@@ -16,7 +16,7 @@ async function interrupted(work: string, ...signals: readonly NodeJS.Signals[]) 
     });
     run(() => Child.hold(async (told) => { ${work} }));`;
   const cwd = resolve(__dirname, '../../..');
-  const program = spawn(process.execPath, ['-r', './transpile.js', '-e', script], { cwd, stdio: 'pipe' });
+  const program = spawn(process.execPath, ['-r', 'tsx/cjs', '-e', script], { cwd, stdio: 'pipe' });
   program.stdout.once('data', async () => {
     for (const signal of signals) {
       program.kill(signal);

@@ -38,9 +38,9 @@ test('if the cluster refuses the token, kubectl logs in itself, and the next cal
 });
 
 test('a call that fails for another reason is not repeated', async () => {
-  const kubectl = vi.fn().mockRejectedValue(new Error('Error from server (Forbidden)'));
+  const kubectl = jest.fn().mockRejectedValue(new Error('Error from server (Forbidden)'));
   await expect(new KubectlLogin({ exec: plugin(14) }).call(kubectl)).rejects.toThrow('Forbidden');
-  expect(kubectl).toHaveBeenCalledOnce();
+  expect(kubectl).toHaveBeenCalledTimes(1);
 });
 
 test.each([

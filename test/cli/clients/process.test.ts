@@ -62,7 +62,7 @@ test('if the program is killed, its children end too', async () => {
       env: process.env, logFile: ${JSON.stringify(logFile)},
     });`;
   const cwd = resolve(__dirname, '../../..');
-  const program = spawn(process.execPath, ['-r', './transpile.js', '-e', script], { cwd, stdio: 'inherit' });
+  const program = spawn(process.execPath, ['-r', 'tsx/cjs', '-e', script], { cwd, stdio: 'inherit' });
   for (let patience = 500; patience > 0 && !(await isTaken(port)); patience--) await sleep(20);
   expect(await isTaken(port)).toBe(true);
   program.kill('SIGKILL');

@@ -52,7 +52,7 @@ test('a provider that only the state needs is not installed, and the error names
 });
 
 test('only one stack at a time writes to the plugin cache, also after a failure', async () => {
-  vi.stubEnv('STRONGROOM_PROVIDER_MIRROR', '');
+  process.env['STRONGROOM_PROVIDER_MIRROR'] = '';
   onTestFinished(() => void vi.unstubAllEnvs());
   const script = '#!/bin/sh\necho start >> inits\nsleep 0.3\necho end >> inits\nexit 1\n';
   writeFileSync(join(folder, 'terraform'), script, { mode: 0o755 });

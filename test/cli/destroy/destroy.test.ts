@@ -1,8 +1,8 @@
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { loadEnvironments } from '../../../environments';
 import { synthesizeAll } from '../../all-stacks';
+import { loadEnvironments } from '../../example/project';
 import { type AwsAnswers, awsStub } from '../doctor/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { runProgram } from '../run-program';

@@ -1,6 +1,6 @@
 import { type Deployed, lockedUntil, logsOf, whatIsKept } from '../../../cli/destroy/kept';
-import { loadEnvironments } from '../../../environments';
 import { synthesizeAll } from '../../all-stacks';
+import { loadEnvironments } from '../../example/project';
 import { type AwsAnswers, awsStub } from '../doctor/aws-stub';
 import { useAws } from '../use-aws';
 

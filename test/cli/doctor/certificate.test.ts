@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer, type Server } from 'node:tls';
 import { certificate } from '../../../cli/doctor/checks/certificate';
-import { parseEnvironment } from '../../../environments/environment';
 import { staging } from '../../../environments/staging';
+import { parseEnvironment } from '../../example/project';
 import { Authority } from '../../servers/authority';
 
 const folder = mkdtempSync(join(tmpdir(), 'certificate-'));

@@ -1,10 +1,10 @@
 import type { Check } from '../../../cli/doctor/check';
 import { addOns, cluster, nodes, releases, volumes } from '../../../cli/doctor/checks/cluster';
-import { parseEnvironment } from '../../../environments/environment';
+import { images, kubernetes } from '../../../config/versions';
 import { prod } from '../../../environments/prod';
-import { images, kubernetes } from '../../../environments/versions';
-import { Eks } from '../../../local/region/eks';
+import { Eks } from '../../../region/eks';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { parseEnvironment } from '../../example/project';
 import { fakeKubectl, kubeConfig } from '../fake-kubectl';
 import { useAws } from '../use-aws';
 
@@ -39,7 +39,7 @@ test('cluster: another version than in the environment is a warning, and a missi
   expect(await run(cluster)).toMatchObject({ verdict: 'warning' });
 });
 
-test('add-ons: they must have the versions in environments/versions.ts', async () => {
+test('add-ons: they must have the versions in config/versions.ts', async () => {
   await make('1.35');
   expect(await run(addOns)).toMatchObject({
     verdict: 'failure',
@@ -48,7 +48,7 @@ test('add-ons: they must have the versions in environments/versions.ts', async (
   for (const [addonName, addonVersion] of Object.entries(kubernetes['1.35'].addOns)) {
     await post('/clusters/strongroom-prod/addons', { addonName, addonVersion });
   }
-  expect(await run(addOns)).toEqual({ verdict: 'ok', found: '5 add-ons as in environments/versions.ts' });
+  expect(await run(addOns)).toEqual({ verdict: 'ok', found: '5 add-ons as in config/versions.ts' });
   await post('/clusters/strongroom-prod/addons/coredns', { addonVersion: 'v1.0.0' });
   expect(await run(addOns)).toMatchObject({ verdict: 'warning', found: expect.stringContaining('coredns v1.0.0') });
 });

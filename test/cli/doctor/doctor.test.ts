@@ -1,9 +1,9 @@
+import { failure, ok, warning } from '../../../checks/compliance/finding';
 import type { Check } from '../../../cli/doctor/check';
 import { checks, exitCode, runCheck } from '../../../cli/doctor/doctor';
 import { reportLines } from '../../../cli/doctor/report';
-import { failure, ok, warning } from '../../../compliance/finding';
-import { parseEnvironment } from '../../../environments/environment';
 import { staging } from '../../../environments/staging';
+import { parseEnvironment } from '../../example/project';
 import { runProgram } from '../run-program';
 
 const check = (id: string, run: Check['run']): Check => ({ id, why: `why ${id} matters`, run });

@@ -1,12 +1,13 @@
+import { complianceChecks } from '../../../checks/compliance/checks';
 import type { Check } from '../../../cli/doctor/check';
 import { asCaller } from '../../../cli/doctor/checks/compliance';
 import { leases, tokens } from '../../../cli/doctor/checks/tokens';
 import { raft, vault, vaultVersion } from '../../../cli/doctor/checks/vault';
 import { runCheck } from '../../../cli/doctor/doctor';
-import { complianceChecks } from '../../../compliance/checks';
-import { type Environment, parseEnvironment } from '../../../environments/environment';
+import type { Environment } from '../../../config/environment';
+import { images } from '../../../config/versions';
 import { staging } from '../../../environments/staging';
-import { images } from '../../../environments/versions';
+import { parseEnvironment } from '../../example/project';
 import { type Reply, type Request, vaultStub } from '../vault-stub';
 
 const audit = asCaller(complianceChecks.audit);
@@ -125,7 +126,7 @@ test.each<[string, object, string]>([
   expect(await run(leases, { ...replies })).toMatchObject({ verdict, found });
 });
 
-test('vault-version: another version than in environments/versions.ts is a warning', async () => {
+test('vault-version: another version than in config/versions.ts is a warning', async () => {
   expect(await run(vaultVersion, {})).toMatchObject({ verdict: 'ok', found: images.vault.tag });
   for (const version of ['1.21.1', '99.0.0']) {
     expect(await run(vaultVersion, { [HEALTH]: { version } })).toMatchObject({ verdict: 'warning' });

@@ -1,9 +1,9 @@
 import type { Answer, CallOptions, Method } from '../../../cli/clients/vault';
 import { VaultClient } from '../../../cli/clients/vault';
 import { findLogin, type Login, proveLogin } from '../../../cli/init/login';
-import { parseEnvironment } from '../../../environments/environment';
 import { prod } from '../../../environments/prod';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { parseEnvironment } from '../../example/project';
 
 const environment = parseEnvironment(prod);
 const inner = new SynthesizedStack(
@@ -57,9 +57,9 @@ test('a role that cannot repair Vault is not used, and the reason names roles th
 });
 
 test('the request for AWS is signed for this Vault, carries no secret key, and goes to STS of the region', async () => {
-  vi.stubEnv('AWS_ACCESS_KEY_ID', 'AKIDEXAMPLE');
-  vi.stubEnv('AWS_SECRET_ACCESS_KEY', 'known-to-nobody');
-  vi.stubEnv('AWS_SESSION_TOKEN', 'session');
+  process.env['AWS_ACCESS_KEY_ID'] = 'AKIDEXAMPLE';
+  process.env['AWS_SECRET_ACCESS_KEY'] = 'known-to-nobody';
+  process.env['AWS_SESSION_TOKEN'] = 'session';
   const signed = await find('rescue').credentials();
   const headers = JSON.parse(text(signed['iam_request_headers']!));
   expect(text(signed['iam_request_url']!)).toBe('https://sts.ap-southeast-1.amazonaws.com/');

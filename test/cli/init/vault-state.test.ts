@@ -1,6 +1,6 @@
 import { refuseForeignState } from '../../../cli/init/vault-state';
-import { loadEnvironments } from '../../../environments';
 import { environmentNamed } from '../../../synth/synthesize';
+import { loadEnvironments } from '../../example/project';
 import { awsStub } from '../doctor/aws-stub';
 import { useAws } from '../use-aws';
 

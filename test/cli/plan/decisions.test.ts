@@ -1,8 +1,9 @@
 import { review } from '../../../cli/plan/review';
 import { synthesizedPlan } from '../../../cli/plan/synthesized-plan';
-import { type EnvironmentInput, parseEnvironment } from '../../../environments/environment';
+import type { EnvironmentInput } from '../../../config/environment';
 import { prod } from '../../../environments/prod';
 import { synthesize } from '../../../synth/synthesize';
+import { parseEnvironment } from '../../example/project';
 
 const stacksWith = (changes: Partial<EnvironmentInput>) =>
   synthesize({ environments: [parseEnvironment({ ...prod, tenants: [], gitops: false, ...changes })] }).stacks;

@@ -3,7 +3,7 @@ import { comment } from '../../../cli/plan/comment';
 import { type PlannedStack, waitsFor } from '../../../cli/plan/planned-stack';
 import { review } from '../../../cli/plan/review';
 import { terminalText } from '../../../cli/plan/terminal';
-import { hcl } from '../../access/sample-stacks';
+import { hcl } from '../../checks/access/sample-stacks';
 import { planOf, stackNamed } from './plans';
 
 const paths = {

@@ -17,7 +17,9 @@ beforeAll(async () => {
   stub = await awsStub(() => answers);
 });
 useAws(() => stub.url);
-beforeEach(() => void vi.stubEnv('PATH', `${folder}:${process.env['PATH']}`));
+beforeEach(() => {
+  process.env['PATH'] = `${folder}:${process.env['PATH']}`;
+});
 afterAll(async () => {
   await stub.stop();
   rmSync(folder, { recursive: true });

@@ -7,10 +7,10 @@ import { issuers } from '../../../cli/preflight/checks/issuers';
 import { placeholders } from '../../../cli/preflight/checks/placeholders';
 import { addresses, vcpus } from '../../../cli/preflight/checks/quotas';
 import { roles } from '../../../cli/preflight/checks/roles';
-import type { Environment } from '../../../environments/environment';
+import type { Environment } from '../../../config/environment';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { synthesizeAll } from '../../all-stacks';
-import { resource, stackOf } from '../../guardrails/findings';
+import { resource, stackOf } from '../../checks/guardrails/findings';
 import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
 import { useAws } from '../use-aws';
 

@@ -1,4 +1,4 @@
-import { loadEnvironments } from '../../../environments';
+import { loadEnvironments } from '../../example/project';
 import { HEALTH } from '../init/fake-vault';
 import { runProgram } from '../run-program';
 import { type Reply, vaultStub } from '../vault-stub';

@@ -1,6 +1,6 @@
 import { Kubectl } from '../../../cli/clients/kubectl';
 import { findPods } from '../../../cli/roll/pods';
-import { images } from '../../../environments/versions';
+import { images } from '../../../config/versions';
 import { fakeKubectl, kubeConfig, kubectlCalls } from '../fake-kubectl';
 
 const ENDPOINT = 'https://cluster.example';
@@ -56,7 +56,7 @@ test.each<[object, string]>([
   [set({ observedGeneration: 2 }), 'has not processed the last change of StatefulSet vault'],
   [
     set({ image: 'docker.io/hashicorp/vault:1.0.0' }),
-    `deploys docker.io/hashicorp/vault:1.0.0, but environments/versions.ts has ${tag}. Deploy the stack vault-server`,
+    `deploys docker.io/hashicorp/vault:1.0.0, but config/versions.ts has ${tag}. Deploy the stack vault-server`,
   ],
 ])('case %#: refuses the StatefulSet before it changes any pod', async (statefulSet, reason) => {
   await expect(find({ [STATEFUL_SET]: [statefulSet] })).rejects.toThrow(reason);

@@ -1,6 +1,6 @@
 import { age, nextStep, planRestore, warningFor } from '../../../cli/snapshot/restore';
 import { SnapshotStore } from '../../../cli/snapshot/store';
-import { loadEnvironments } from '../../../environments';
+import { loadEnvironments } from '../../example/project';
 import { useAws } from '../use-aws';
 import { vaultStub } from '../vault-stub';
 import { awsStub } from './aws-stub';

@@ -1,6 +1,6 @@
 import { nameAt, SnapshotStore } from '../../../cli/snapshot/store';
-import { loadEnvironments } from '../../../environments';
 import { environmentNamed } from '../../../synth/synthesize';
+import { loadEnvironments } from '../../example/project';
 import { useAws } from '../use-aws';
 import { awsStub } from './aws-stub';
 

@@ -3,7 +3,7 @@ import { admission } from '../../../cli/verify/checks/admission';
 import { drain } from '../../../cli/verify/checks/drain';
 import { TestCluster } from '../../../cli/verify/test-cluster';
 import { dev } from '../../../environments/dev';
-import { parseEnvironment } from '../../../environments/environment';
+import { parseEnvironment } from '../../example/project';
 
 // test/e2e/platform runs the command in a real cluster. These are the cases that it does not have.
 const cluster = (kubectl: Partial<Record<keyof Kubectl, unknown>>, settings = {}) =>
@@ -34,7 +34,7 @@ test.each([
 });
 
 test('a namespace of others is not deleted, whatever its labels are', async () => {
-  const run = vi.fn(async (..._: string[]) => 'namespace/production\nnamespace/strongroom-verify-open\n');
+  const run = jest.fn(async (..._: string[]) => 'namespace/production\nnamespace/strongroom-verify-open\n');
   await cluster({ run }).cleanUp();
   expect(run.mock.lastCall!.filter((argument) => argument.startsWith('namespace/'))).toEqual([
     'namespace/strongroom-verify-open',

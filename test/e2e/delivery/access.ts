@@ -1,7 +1,7 @@
 import { equal, match, ok, rejects } from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import type { ListrTask } from 'listr2';
-import { type Reader, vaultClient } from '../../../local/workload';
+import { type Reader, vaultClient } from '../../../region/workload';
 import type { RegionRun } from '../region/region-run';
 import type { Results } from '../results';
 import { until } from '../until';

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { issue } from '../../../local/region/authority';
-import { listen } from '../../../local/region/listen';
-import { regionFolder } from '../../../local/region/namespaces';
-import { setAddress } from '../../../local/region/network';
+import { issue } from '../../../region/authority';
+import { listen } from '../../../region/listen';
+import { regionFolder } from '../../../region/namespaces';
+import { setAddress } from '../../../region/network';
 import { gitServer } from './settings';
 
 const folder = join(regionFolder, 'repository');

@@ -1,4 +1,4 @@
-import type { EnvironmentInput } from '../../../environments/environment';
+import type { EnvironmentInput } from '../../../config/environment';
 import { local } from '../../../environments/local';
 import { wholePlatform } from '../platform/settings';
 

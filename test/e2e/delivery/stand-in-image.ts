@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { local } from '../../../environments/local';
-import type { Recipe } from '../../../tools/images/images';
+import type { Recipe } from '../../../region/images/images';
 
 const registry = `${local.account}.dkr.ecr.${local.region}.amazonaws.com`;
 const source = (file: string) => readFileSync(join(__dirname, file), 'utf8');

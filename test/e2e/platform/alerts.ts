@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ListrTask } from 'listr2';
 import { requiresAdmission } from '../../../constructs/platform/admission';
 import { vaultDashboard } from '../../../constructs/vault-server/dashboard';
-import { regionFolder } from '../../../local/region/namespaces';
+import { regionFolder } from '../../../region/namespaces';
 import { Logins } from '../region/logins';
 import { untilHealthy } from '../region/nodes';
 import type { RegionRun } from '../region/region-run';

@@ -1,6 +1,6 @@
 import { ok } from 'node:assert/strict';
 import type { ListrTask } from 'listr2';
-import { groupLabel } from '../../../local/region/region';
+import { groupLabel } from '../../../region/region';
 import type { RegionRun } from '../region/region-run';
 import { restartDeployments } from '../region/workloads';
 import type { Results } from '../results';

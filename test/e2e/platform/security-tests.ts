@@ -1,6 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import type { ListrTask } from 'listr2';
-import { refusedObjects } from '../../../scans/admission-examples';
+import { refusedObjects } from '../../../checks/scans/admission-examples';
 import { untilHealthy } from '../region/nodes';
 import type { RegionRun } from '../region/region-run';
 import { startShellPod } from '../region/shell-pod';

@@ -1,4 +1,4 @@
-import type { EnvironmentInput } from '../../../environments/environment';
+import type { EnvironmentInput } from '../../../config/environment';
 
 /** What `local` leaves out, and other environments have. Grafana and Falco stay out, because their images cannot be built from packages. */
 export const wholePlatform = {

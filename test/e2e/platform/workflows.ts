@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { regionFolder } from '../../../local/region/namespaces';
+import { regionFolder } from '../../../region/namespaces';
 import { Github } from '../github';
 import { claims, Jobs } from '../jobs';
 import type { RegionRun } from '../region/region-run';

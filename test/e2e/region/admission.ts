@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { admitted, generalNode, type PodRequest, refused, vaultNode } from '../../platform/pod-requests';
+import { admitted, generalNode, type PodRequest, refused, vaultNode } from '../../constructs/platform/pod-requests';
 import type { KubernetesClient } from '../../servers/kubernetes-client';
 
 /** A pod that no scheduler places, and that every namespace admits. */

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { regionFolder } from '../../../local/region/namespaces';
+import { regionFolder } from '../../../region/namespaces';
 import { platform } from '../../../stacks/names';
 import type { AuditDevice } from '../../servers/vault-config';
 import type { RegionRun } from './region-run';

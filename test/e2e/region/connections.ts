@@ -1,6 +1,6 @@
 import { table } from '../../../cli/output';
 import { poll } from '../../../cli/poll';
-import type { Region } from '../../../local/region/region';
+import type { Region } from '../../../region/region';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { type AllowedConnections, allowedConnections, type Labels, namespaceLabel } from './allowed-connections';
 import { type Attempt, addressIn, TestNetwork } from './test-network';

@@ -1,4 +1,4 @@
-import type { DatabaseUser } from '../../../local/databases/server';
+import type { DatabaseUser } from '../../../region/databases/server';
 import type { VaultSession } from '../vault-session';
 import type { RegionRun } from './region-run';
 

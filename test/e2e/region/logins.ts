@@ -1,5 +1,5 @@
-import { Iam } from '../../../local/region/iam';
-import { jobToken, logInPerson } from '../../../local/vault-logins';
+import { Iam } from '../../../region/iam';
+import { jobToken, logInPerson } from '../../../region/vault-logins';
 import { References } from '../../../synth/references';
 import { type Block, texts } from '../../../synth/terraform-json';
 import type { VaultSession } from '../vault-session';

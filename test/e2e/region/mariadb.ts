@@ -2,14 +2,14 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Child } from '../../../cli/clients/process';
+import type { Tool } from '../../../cli/toolchain/toolchain';
 import {
   ask,
   type DatabaseServerOptions,
   type DatabaseUser,
   serverFolder,
   unprivileged,
-} from '../../../local/databases/server';
-import type { Tool } from '../../../local/toolchain';
+} from '../../../region/databases/server';
 
 /** A MariaDB that requires TLS. Its root logs in through a socket that only this user can reach. */
 export class Mariadb {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ListrTask } from 'listr2';
-import { type AccessPrincipal, principalsOf } from '../../../access/principals';
+import { type AccessPrincipal, principalsOf } from '../../../checks/access/principals';
 import type { Method } from '../../../cli/clients/vault';
 import { RootGeneration } from '../../../cli/root/root-token';
 import { type Person, people as personas } from '../../../policies/names';

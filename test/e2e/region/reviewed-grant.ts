@@ -1,5 +1,5 @@
 import type { ListrTask } from 'listr2';
-import { regionFolder } from '../../../local/region/namespaces';
+import { regionFolder } from '../../../region/namespaces';
 import { ChangedCheckout } from '../changed-checkout';
 import type { Results } from '../results';
 import type { Logins } from './logins';

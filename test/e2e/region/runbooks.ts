@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
 import { poll } from '../../../cli/poll';
-import { regionFolder } from '../../../local/region/namespaces';
+import { regionFolder } from '../../../region/namespaces';
 import { texts } from '../../../synth/terraform-json';
 import { Runbook } from '../../drills/runbook';
 import type { Results } from '../results';

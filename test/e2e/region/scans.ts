@@ -4,7 +4,7 @@ import { GetObjectCommand, ListObjectVersionsCommand, S3Client } from '@aws-sdk/
 import type { ListrTask } from 'listr2';
 import { awsAccess } from '../../../cli/clients/aws';
 import { declaredSecrets, readStatus } from '../../../cli/secrets';
-import { regionFolder } from '../../../local/region/namespaces';
+import { regionFolder } from '../../../region/namespaces';
 import { stateBucket } from '../../../stacks/names';
 import { findNoSecret } from '../leaks';
 import type { Results } from '../results';

@@ -1,6 +1,6 @@
+import { images } from '../../../config/versions';
 import { vaultUser } from '../../../constructs/vault-server/names';
-import { images } from '../../../environments/versions';
-import type { Region } from '../../../local/region/region';
+import type { Region } from '../../../region/region';
 import type { Labels } from './allowed-connections';
 
 /** Labels that the admission rules require of a namespace. */

@@ -1,7 +1,7 @@
 import { createPublicKey, verify } from 'node:crypto';
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { regionFolder } from '../../../local/region/namespaces';
+import { regionFolder } from '../../../region/namespaces';
 import type { Results } from '../results';
 import type { Logins } from './logins';
 import { OpenSsl } from './openssl';

@@ -3,8 +3,8 @@ import { connect, createServer, type Server } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { hostCount, isWithin, prefixOf, subnetOf } from '../../../constructs/network/cidr';
 import { podLabels, podNames } from '../../../constructs/vault-server/names';
-import { setAddress } from '../../../local/region/network';
-import type { Region } from '../../../local/region/region';
+import { setAddress } from '../../../region/network';
+import type { Region } from '../../../region/region';
 import { namespaceLabel, type Pods } from './allowed-connections';
 import { requiredLabels, startShellPod } from './shell-pod';
 

@@ -1,4 +1,5 @@
 import type { Construct } from 'constructs';
+import type { Environment } from '../../../config/environment';
 import { Duration } from '../../../constructs/vault/duration';
 import { DatabaseEngine } from '../../../constructs/vault/engines/database-engine';
 import { MysqlConnection } from '../../../constructs/vault/engines/database-mysql';
@@ -6,10 +7,9 @@ import { mysql } from '../../../constructs/vault/engines/databases/mysql-stateme
 import { PkiIntermediate } from '../../../constructs/vault/engines/pki-intermediate';
 import { PkiRoot } from '../../../constructs/vault/engines/pki-root';
 import { SecretSource } from '../../../constructs/vault/secret-source';
-import type { Environment } from '../../../environments/environment';
 import { EnvironmentStack } from '../../../stacks/environment-stack';
 import { vaultProvider } from '../../../stacks/vault-provider';
-import { synthesizeApp } from '../../../synth/synthesize';
+import { synthesizeApp } from '../../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 
 /** Of the account that Vault has in MariaDB. */

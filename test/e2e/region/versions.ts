@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { images } from '../../../environments/versions';
-import { findTerraform } from '../../../local/toolchain';
+import { findTerraform } from '../../../cli/toolchain/toolchain';
+import { images } from '../../../config/versions';
 import type { RegionRun } from './region-run';
 
 /** Versions as the servers of the region report them. Tags of images can promise others. */

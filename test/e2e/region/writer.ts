@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { poll } from '../../../cli/poll';
-import { regionFolder } from '../../../local/region/namespaces';
-import { vaultClient } from '../../../local/workload';
+import { regionFolder } from '../../../region/namespaces';
+import { vaultClient } from '../../../region/workload';
 import { platform } from '../../../stacks/names';
 import type { RegionRun } from './region-run';
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { shown } from '../../../explain';
+import { UserError } from '../../../user-error';
 import { checkArgument } from '../../arguments';
 import { SUPERUSERS } from './accounts';
 
@@ -143,10 +144,10 @@ export class Statements<D extends Database> {
     for (const part of ['creation', 'revocation', 'renewal'] as const) {
       const statements = this[part];
       const lacking = NEEDED[database][part]?.find((piece) => !statements.join('\n').includes(piece));
-      if (lacking) throw new Error(`${place}: ${part}: ${lacking} is missing. Add a statement with it.`);
+      if (lacking) throw new UserError(`${place}: ${part}: ${lacking} is missing. Add a statement with it.`);
       for (const { wrong, because } of RULES[database]) {
         const found = statements.map((statement) => wrong.exec(statement)?.[0]).find(Boolean);
-        if (found) throw new Error(`${place}: ${part}: ${shown(found)} ${because}`);
+        if (found) throw new UserError(`${place}: ${part}: ${shown(found)} ${because}`);
       }
     }
   }

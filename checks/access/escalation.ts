@@ -1,0 +1,74 @@
+import type { Acl, MergedRule } from '../../constructs/vault/acl/acl';
+import { meet } from '../../constructs/vault/acl/overlap';
+import { type Pattern, patternOf } from '../../constructs/vault/acl/pattern';
+import { needsSudo } from '../../constructs/vault/acl/sudo-paths';
+import { type Edge, edgesOf } from './edges';
+import type { Mount } from './mounts';
+
+/** A way to escalate privileges. */
+export interface Escalation {
+  /** The privilege. Completes "can …". */
+  readonly power: string;
+  /** Paths of the rules that allow it, sorted. */
+  readonly paths: readonly string[];
+  /** Paths of the mounts where it applies, sorted. */
+  readonly mounts: readonly string[];
+}
+
+/** Finds the ways to escalate privileges at the mounts of an environment. */
+export class Escalations {
+  private readonly byMount: ReadonlyMap<
+    string,
+    readonly (Edge & { readonly pattern: Pattern; readonly mount: string })[]
+  >;
+
+  /** @param pkiMounts Paths of the PKI engines. */
+  constructor(
+    mounts: readonly Mount[],
+    private readonly pkiMounts: readonly string[],
+  ) {
+    this.byMount = new Map(
+      mounts.map((mount) => [
+        mount.path,
+        edgesOf([mount]).map((edge) => ({ ...edge, pattern: patternOf(edge.path), mount: mount.path })),
+      ]),
+    );
+  }
+
+  /** Sorted by privilege. A rule counts even if it limits parameters or requires response wrapping. */
+  of(acl: Acl): readonly Escalation[] {
+    const found = new Map<string, { readonly paths: Set<string>; readonly mounts: Set<string> }>();
+    for (const rule of acl.rules) {
+      for (const edge of this.near(rule)) {
+        const path = meet(edge.pattern, rule.pattern);
+        const by = path && this.allowing(acl, edge, path);
+        if (!by) continue;
+        const escalation = found.get(edge.power) ?? { paths: new Set(), mounts: new Set() };
+        found.set(edge.power, escalation);
+        escalation.paths.add(by.rule.path);
+        escalation.mounts.add(edge.mount);
+      }
+    }
+    return [...found]
+      .map(([power, { paths, mounts }]) => ({ power, paths: [...paths].sort(), mounts: [...mounts].sort() }))
+      .sort((a, b) => (a.power < b.power ? -1 : 1));
+  }
+
+  private allowing(acl: Acl, edge: Edge, path: string): MergedRule | undefined {
+    // Tuning does not replace a mount.
+    if (path.endsWith('/tune')) return undefined;
+    for (const op of edge.ops) {
+      const { by, sudo, because } = acl.decide({ path, op });
+      const granted = by && because !== 'deny' && because !== 'capability missing';
+      if (granted && (sudo || !(edge.sudo || needsSudo({ path, op }, this.pkiMounts)))) return by;
+    }
+    return undefined;
+  }
+
+  /** Edges of the mounts that a rule can match. */
+  private near({ pattern: { head, kind } }: MergedRule) {
+    const parents = [...head.matchAll(/\//g)].flatMap(({ index }) => this.byMount.get(head.slice(0, index)) ?? []);
+    if (kind === 'exact') return parents;
+    return [...parents, ...[...this.byMount].flatMap(([path, edges]) => (path.startsWith(head) ? edges : []))];
+  }
+}

@@ -1,0 +1,93 @@
+import { References } from '../../synth/references';
+import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
+import { isBlock } from '../../synth/terraform-json';
+import { type Membership, membershipsOf } from './groups';
+
+/** A way to get a token: a role of an auth method, or what takes its place, such as a GitHub team. */
+export interface Login {
+  /** Path of the role, for example `auth/kubernetes/role/kgc-sidecar`. */
+  readonly at: string;
+  /** Type of the auth method, for example `kubernetes`. Single sign-on is `oidc`. Members of a group without a login have `identity`. */
+  readonly method: string;
+  /** Conditions for a login, for example `audience vault`. */
+  readonly bound: readonly string[];
+  /** Policies of the token, sorted, without `default`. */
+  readonly policies: readonly string[];
+  /** Whether the token has the policy `default` too. */
+  readonly defaultPolicy: boolean;
+  /** Identity groups that add policies to the token. @default - none */
+  readonly group?: string;
+}
+
+const roleTypes = /^vault_(\w+_auth_backend_(role|user|group)|github_(team|user))$/;
+
+/** Every login that the stacks of an environment define. A role whose users can be in several groups is one login for each. */
+export function loginsOf(stacks: readonly SynthesizedStack[]): readonly Login[] {
+  const roles = new Map(
+    stacks.flatMap((stack) => {
+      const references = new References(stack);
+      const elements = stack.allResources().filter(({ type }) => roleTypes.test(type));
+      return elements.map((element) => [element, loginBy(element, references)]);
+    }),
+  );
+  const memberships = membershipsOf(stacks);
+  const logins = memberships.flatMap((membership) => loginsInto(membership, roles));
+  // Every login by such a role has the policies of the group.
+  for (const { member } of memberships) if (member && 'role' in member) roles.delete(member.role);
+  return [...roles.values(), ...logins].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+}
+
+function loginBy({ type, config }: SynthesizedElement, references: References): Login {
+  const [, method = '', kind] = /^vault_([a-z]+)_.*?([a-z]+)$/.exec(type)!;
+  const mount = references.text(config['backend'] ?? config['path'] ?? method);
+  const name = config['role_name'] ?? config['role'] ?? config['team'] ?? config['user'] ?? config['name'];
+  const policies = references.texts(config['token_policies'] ?? config['allowed_policies'] ?? config['policies']);
+  // The teams and users of GitHub have this setting on their auth method.
+  const noDefault =
+    config['token_no_default_policy'] ?? references.element(config['backend'])?.config['token_no_default_policy'];
+  return {
+    at: `auth/${mount}/${method === 'github' ? `map/${kind}s` : kind}/${references.text(name)}`,
+    method: config['role_type'] === 'oidc' ? 'oidc' : method,
+    bound: conditionsIn(config, references),
+    policies: sorted(policies.filter((policy) => policy !== 'default')),
+    defaultPolicy: noDefault !== true || policies.includes('default'),
+  };
+}
+
+function conditionsIn(config: SynthesizedElement['config'], references: References): readonly string[] {
+  return Object.entries(config)
+    .filter(([name]) => /^(bound_|audience$|secret_id_bound_cidrs$|token_bound_cidrs$|role_type$)/.test(name))
+    .flatMap(([name, value]) => {
+      const label = name.replace('bound_', '').replaceAll('_', ' ');
+      if (!isBlock(value)) return `${label} ${references.texts(value).join(' or ')}`;
+      return Object.entries(value).map(([claim, wanted]) => `${label} ${claim} = ${references.text(wanted)}`);
+    })
+    .sort();
+}
+
+function loginsInto(
+  { group, policies, member }: Membership,
+  roles: ReadonlyMap<SynthesizedElement, Login>,
+): readonly Login[] {
+  if (!member) {
+    const common = { at: 'identity', method: 'identity', defaultPolicy: true };
+    return [{ ...common, bound: [`member of ${group}`], policies: sorted(policies), group }];
+  }
+  const byRole = 'role' in member;
+  return [...roles]
+    .filter(([element, { at }]) => (byRole ? element === member.role : at.startsWith(`auth/${member.method}/`)))
+    .map(([, login]) => ({
+      ...login,
+      group,
+      bound: [...login.bound, ...(byRole ? [] : [`alias ${member.name}`])],
+      policies: sorted([...login.policies, ...policies]),
+    }));
+}
+
+function keyOf({ at, group = '' }: Login): string {
+  return `${at} ${group}`;
+}
+
+function sorted(names: Iterable<string>): readonly string[] {
+  return [...new Set(names)].sort();
+}

@@ -1,0 +1,154 @@
+import { builtInPolicies, type Declared, fingerprint, type Role } from '../../constructs/compliance/declared';
+import { type Finding, failure, ok } from './finding';
+
+/** A check of what is inside Vault. `strongroom doctor` and the daily job run the same ones. */
+export interface ComplianceCheck {
+  /** Stable name, for scripts. */
+  readonly id: string;
+  /** Why it matters. */
+  readonly why: string;
+  /** @throws Error if the check cannot be done. */
+  run(read: Read, declared: Declared, now: Date): Promise<Finding>;
+}
+
+/** Returns the answer of Vault to a GET, or undefined if the path does not exist. @throws Error for all other refusals. */
+// biome-ignore lint/suspicious/noExplicitAny: every endpoint of Vault has its own shape.
+type Read = (path: string) => Promise<any>;
+
+const seal: ComplianceCheck = {
+  id: 'seal',
+  why: 'KMS must protect the key that encrypts all data of Vault.',
+  run: async (read, { environment }) => {
+    const { type } = await read('sys/seal-status');
+    return type === 'awskms' ? ok('AWS KMS') : failure(`the seal is ${type}`, redeploy(environment));
+  },
+};
+
+interface AuditDevice {
+  readonly type: string;
+  readonly options: Readonly<Record<string, string>>;
+}
+
+const audit: ComplianceCheck = {
+  id: 'audit',
+  why: 'Vault rejects all requests if no audit device can write. With one device, a full disk is enough.',
+  run: async (read, { environment }) => {
+    const devices = Object.values<AuditDevice>((await read('sys/audit')).data);
+    const fix = `deploy the stack ${environment}-vault`;
+    if (devices.some(({ options }) => /^(1|t|true)$/i.test(options['log_raw'] ?? ''))) {
+      return failure('an audit device logs secrets in clear text (log_raw)', `disable it, then ${fix}`);
+    }
+    const sinks = new Set(devices.map(({ type, options }) => options['file_path'] ?? options['address'] ?? type));
+    for (const nowhere of ['discard', '/dev/null']) sinks.delete(nowhere);
+    const found = [...sinks].join(', ');
+    if (sinks.size >= 2) return ok(found);
+    return failure(sinks.size === 0 ? 'no audit device' : `only one audit sink: ${found}`, fix);
+  },
+};
+
+const tls: ComplianceCheck = {
+  id: 'tls',
+  why: 'Without TLS 1.2 or later, others on the network can read tokens and secrets.',
+  run: async (read, { environment }) => {
+    const { data } = await read('sys/config/state/sanitized');
+    const listeners: readonly { readonly config: Readonly<Record<string, unknown>> }[] = data.listeners;
+    const weak = listeners.flatMap(({ config: { address, tls_disable = false, tls_min_version = 'tls12' } }) => {
+      if (!/^(0|f|false)$/i.test(String(tls_disable))) return `${address} has no TLS`;
+      return /^tls1[23]$/.test(String(tls_min_version)) ? [] : `${address} accepts ${tls_min_version}`;
+    });
+    return judge(weak, 'all listeners require TLS 1.2 or later', redeploy(environment));
+  },
+};
+
+const policies: ComplianceCheck = {
+  id: 'policies',
+  why: 'Nobody has reviewed the access that a policy gives if it is not in the program.',
+  run: async (read, declared) => {
+    const names = (await list(read, 'sys/policies/acl')).filter((name) => !builtInPolicies.includes(name));
+    const differences = await compare(names, declared.policies, '', async (name, expected) => {
+      const { data } = await read(`sys/policies/acl/${name}`);
+      return fingerprint(data.policy) === expected ? [] : [`${name} has other rules`];
+    });
+    return judge(differences, `${names.length} as in the program`, undo(declared.environment));
+  },
+};
+
+/** Limit of the server, which an auth method can override. */
+const MAX_TTL_SECONDS = 24 * 3600;
+
+const roleFolders: Readonly<Record<string, string>> = { token: 'roles', github: 'map/teams' };
+
+const logins: ComplianceCheck = {
+  id: 'logins',
+  why: 'The roles of auth methods decide what a token can do, and for how long.',
+  run: async (read, declared) => {
+    const { data: mounts } = await read('sys/auth');
+    const paths = Object.keys(mounts).map((path) => path.slice(0, -1));
+    const differences = await compare(paths, { token: {}, ...declared.logins }, 'auth/', async (path, roles) => {
+      const { type, config } = mounts[`${path}/`];
+      const longest = Math.max(config.default_lease_ttl, config.max_lease_ttl);
+      const folder = `auth/${path}/${roleFolders[type] ?? 'role'}`;
+      const users = type === 'github' ? await list(read, `auth/${path}/map/users`) : [];
+      return [
+        ...(longest > MAX_TTL_SECONDS ? [`auth/${path} allows tokens for ${longest} s`] : []),
+        ...users.map((user) => `auth/${path}/map/users/${user} is not in the program`),
+        ...(await compare<Role>(await list(read, folder), roles, `${folder}/`, async (role, tokens) => {
+          const { data } = await read(`${folder}/${role}`);
+          return Object.entries(tokens).flatMap(([field, value]) => {
+            const [found, expected] = [data[field], value].map((one) => JSON.stringify(one));
+            return found === expected ? [] : `${folder}/${role} has ${field} ${found} instead of ${expected}`;
+          });
+        })),
+      ];
+    });
+    return judge(differences, `${paths.length} auth methods as in the program`, undo(declared.environment));
+  },
+};
+
+const rotation: ComplianceCheck = {
+  id: 'rotation',
+  why: 'A secret that has leaked unnoticed works until it is rotated.',
+  run: async (read, { environment, rotationDays }, now) => {
+    const overdue: string[] = [];
+    for (const [path, limit] of Object.entries(rotationDays)) {
+      const { data } = (await read(path)) ?? {};
+      const name = path.replace('/metadata/', '/');
+      if (!data) overdue.push(`${name} is missing`);
+      if (!data?.current_version) continue;
+      const days = Math.floor((now.getTime() - Date.parse(data.updated_time)) / 86_400_000);
+      if (days >= limit) overdue.push(`${name} is ${days} days old (limit: ${limit})`);
+    }
+    return judge(overdue, 'no secret is overdue', `run: npx strongroom rotate ${environment}`);
+  },
+};
+
+export const complianceChecks = { seal, audit, tls, policies, logins, rotation } as const;
+
+const redeploy = (environment: string) =>
+  `deploy the stack ${environment}-vault-server, then run: npx strongroom roll ${environment}`;
+
+const undo = (environment: string) =>
+  `find the change in the audit log, and undo it; if the program has changed, run: npx strongroom apply ${environment}`;
+
+function judge(problems: readonly string[], otherwise: string, fix: string): Finding {
+  return problems.length > 0 ? failure(problems.join(', '), fix) : ok(otherwise);
+}
+
+async function list(read: Read, path: string): Promise<readonly string[]> {
+  return (await read(`${path}?list=true`))?.data.keys ?? [];
+}
+
+/** Lists the names that only Vault or only the program has, and the differences of all others. */
+async function compare<Expected>(
+  found: readonly string[],
+  declared: Readonly<Record<string, Expected>>,
+  prefix: string,
+  differences: (name: string, expected: Expected) => Promise<readonly string[]>,
+): Promise<readonly string[]> {
+  const all = Object.keys(declared).flatMap((name) => (found.includes(name) ? [] : `${prefix}${name} is missing`));
+  for (const name of found) {
+    if (Object.hasOwn(declared, name)) all.push(...(await differences(name, declared[name]!)));
+    else all.push(`${prefix}${name} is not in the program`);
+  }
+  return all;
+}

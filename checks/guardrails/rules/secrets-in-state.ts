@@ -1,0 +1,81 @@
+import type { SynthesizedElement } from '../../../synth/synthesized-stack';
+import { isLiteral, type Leaf, leaves } from '../../../synth/terraform-json';
+import type { Finding, Guardrail } from '../guardrail';
+import { settings } from './helm-values';
+import { secretArguments, secretData, secretName, secretResources, secretUnless } from './secret-arguments';
+import { throwAwayPasswords } from './throw-away-passwords';
+
+export const secretsInState: Guardrail = {
+  id: 'SR-SECRET-01',
+  title: 'State files and plans contain no secrets',
+  why: 'Terraform stores both in clear text, and everyone who can plan can read them.',
+  check: (stack) => {
+    const thrownAway = throwAwayPasswords(stack);
+    return [
+      ...stack.allResources().flatMap((at) => ofResource(at, thrownAway.arguments.get(at))),
+      ...stack
+        .allData()
+        .filter(({ type }) => secretData.test(type))
+        .map((at) => ({
+          at,
+          fix: 'Read it with an ephemeral block, because Terraform stores the result of a data source in state.',
+        })),
+      ...stack.variables
+        .filter(({ config }) => config['sensitive'] === true && config['ephemeral'] !== true)
+        .filter(({ type }) => !thrownAway.variables.has(type))
+        .map((at) => ({ at, fix: 'Set ephemeral to true for the variable.' })),
+      ...stack.providers.flatMap((at) =>
+        leaves(at.config)
+          .filter((leaf) => isSecret(leaf) && !String(leaf.value).startsWith('${var.'))
+          .map(({ path }) => ({
+            at,
+            fix: `Read ${path} from an ephemeral block, or from an environment variable.`,
+          })),
+      ),
+    ];
+  },
+};
+
+function ofResource(at: SynthesizedElement, thrownAway?: string): readonly Finding[] {
+  if (secretResources.has(at.type)) {
+    return [
+      {
+        at,
+        fix: 'Remove the resource. Let the application request the secret from Vault, because Terraform would store it in state.',
+      },
+    ];
+  }
+  if (at.type === 'vault_generic_endpoint') return isPlainEndpoint(at) ? [] : [{ at, fix: plainEndpoint }];
+  const made = Object.entries(secretUnless[at.type] ?? {})
+    .filter(([name, safe]) => !safe.includes(String(at.config[name])))
+    .map(([name, safe]) => ({ at, fix: `Set ${name} to ${safe.map((value) => `'${value}'`).join(' or ')}.` }));
+  const known = (secretArguments[at.type] ?? []).filter((name) => at.config[name] !== undefined);
+  const named = settings(at).filter((leaf) => isSecret(leaf) && leaf.path !== thrownAway);
+  const given = [...new Set([...known, ...named.map(({ path }) => path)])].map((argument) => ({
+    at,
+    fix: `Replace ${argument} with its write-only argument (…_wo), or let Vault or 'strongroom seed' generate the value.`,
+  }));
+  return [...made, ...given];
+}
+
+/** Whether the name of a setting suggests a secret. Values from ephemeral blocks are safe, because Terraform does not store them. */
+function isSecret({ path, name, value }: Leaf): boolean {
+  if (typeof value !== 'string' || value === '' || value.startsWith('${ephemeral.')) return false;
+  // A URL can contain a password, but {{password}} is a placeholder that Vault replaces.
+  const isInAddress = value.includes('://') && /:\/\/[^/\s{]*:[^@\s{]+@/.test(value);
+  return isInAddress || secretName.test(name) || path.includes('.stringData.');
+}
+
+const plainEndpoint =
+  'Use a specific resource of the Vault provider. Otherwise, write dataJson as JSON without secrets or expressions, and remove writeFields.';
+
+/** Terraform stores everything that a `vault_generic_endpoint` sends, and every field in `write_fields`. */
+function isPlainEndpoint({ config }: SynthesizedElement): boolean {
+  const data = config['data_json'];
+  if (!isLiteral(data) || config['write_fields'] !== undefined) return false;
+  try {
+    return !leaves(JSON.parse(data)).some(isSecret);
+  } catch {
+    return false;
+  }
+}

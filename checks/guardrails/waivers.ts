@@ -1,0 +1,72 @@
+import { dump } from 'js-yaml';
+import type { Waiver } from '../../config/waiver';
+import { UserError } from '../../constructs/user-error';
+import { guardrails as builtIn } from './index';
+
+/**
+ * Refuses expired and incomplete waivers.
+ *
+ * @param today Date such as `2026-11-22`.
+ * @throws UserError with a line for each mistake.
+ */
+export function validateWaivers(
+  waivers: readonly Waiver[],
+  today: string,
+  guardrails: readonly { readonly id: string }[] = builtIn,
+): void {
+  const mistakes = waivers.flatMap((waiver) => {
+    const mistake = mistakeIn(
+      waiver,
+      today,
+      guardrails.map(({ id }) => id),
+    );
+    return mistake ? [`Waiver of ${waiver.rule} at '${waiver.at}': ${mistake}`] : [];
+  });
+  if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
+}
+
+function mistakeIn(
+  { rule, at, reason, owner, expires }: Waiver,
+  today: string,
+  known: readonly string[],
+): string | undefined {
+  const isCheckov = /^CKV2?_[A-Z0-9]+_\d+$/.test(rule);
+  if (!isCheckov && !known.includes(rule)) {
+    return `There is no guardrail or Checkov check '${rule}'. docs/guardrails.md lists the guardrails.`;
+  }
+  if (isCheckov && at !== '*') return `Checkov cannot skip a check for '${at}' only. Write '*', or fix the resource.`;
+  if (!reason.trim() || !owner.trim())
+    return 'The reason or the owner is empty. Write why the exception is acceptable, and who is responsible.';
+  if (!/^\d{4}-\d{2}-\d{2}$/.test(expires) || Number.isNaN(Date.parse(expires))) {
+    return `'${expires}' is not a date. Write the last day as 2027-06-30.`;
+  }
+  if (expires < today) {
+    return `It expired on ${expires}. Fix the findings and delete the waiver, or agree on a later date with ${owner}.`;
+  }
+  return undefined;
+}
+
+/** Whether `waiver` applies to the construct path `path`. */
+export function covers(waiver: Waiver, path: string): boolean {
+  const segments = path.split('/');
+  return waiver.at.split('/').every((pattern, index) => {
+    const text = pattern.split('*').map((literal) => literal.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
+    return new RegExp(`^${text.join('.*')}$`).test(segments[index] ?? '');
+  });
+}
+
+/** Content of `.checkov.yaml`, which makes Checkov use the same waivers. */
+export function checkovConfig(waivers: readonly Waiver[]): string {
+  const skipped = waivers.filter(({ rule }) => rule.startsWith('CKV'));
+  const reasons = skipped.map(
+    ({ rule, reason, owner, expires }) => `# ${rule} (${owner}, until ${expires}): ${reason}\n`,
+  );
+  const config = {
+    framework: ['terraform_json'],
+    compact: true,
+    quiet: true,
+    'skip-download': true,
+    'skip-check': skipped.map(({ rule }) => rule),
+  };
+  return `# Written by \`npm start\` from the waivers of Strongroom and of strongroom.config.ts: change yours there.\n${reasons.join('')}${dump(config)}`;
+}

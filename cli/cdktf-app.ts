@@ -1,0 +1,25 @@
+import { checkStacks, findingText } from '../checks/guardrails/check';
+import type { ProjectConfig } from '../config/define-config';
+import { readProject } from '../config/project';
+import { findProjectRoot } from '../synth/load-project';
+import { runProgram } from '../synth/run-program';
+import { synthesize } from '../synth/synthesize';
+
+/**
+ * Synthesizes all environments of a project, for `cdktf synth`, `cdktf diff` and `cdktf deploy`. If a guardrail has a finding, it writes
+ * nothing, and the process exits with 2. After any other mistake, it exits with 1.
+ *
+ * @example
+ * import config from './strongroom.config';
+ * synth(config);
+ */
+export function synth(config: ProjectConfig): void {
+  void runProgram(() => {
+    const project = readProject(config, findProjectRoot() ?? process.cwd());
+    const synthesis = synthesize({ project });
+    const { findings } = checkStacks(synthesis.stacks, project);
+    if (findings.length === 0) return synthesis.write();
+    console.error(findings.map(findingText).join('\n'));
+    process.exitCode = 2;
+  });
+}

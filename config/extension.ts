@@ -1,0 +1,25 @@
+import type { TerraformStack } from 'cdktf';
+import type { Environment } from './environment';
+
+/** The stacks of one environment, as `extend` in strongroom.config.ts gets them. */
+export interface EnvironmentStacks {
+  readonly environment: Environment;
+  /** ID of the VPC. It is a token, and makes a stack that uses it depend on `network`. */
+  readonly vpcId: string;
+  /**
+   * Returns a stack of Strongroom, or one that {@link addStack} has added.
+   *
+   * @param name Without the environment: `network`, `cluster`, `vault`, `tenant-billing`.
+   * @throws UserError if the environment has no such stack.
+   */
+  stack(name: string): TerraformStack;
+  /** Adds the stack `<environment>-<name>`, with a state of its own in the environment's bucket. */
+  addStack(name: string, props?: ExtraStackProps): TerraformStack;
+}
+
+export interface ExtraStackProps {
+  /** Providers that its resources need. `kubernetes` includes Helm. @default ['aws'] */
+  readonly providers?: readonly ('aws' | 'kubernetes' | 'vault')[];
+  /** Stacks that are applied before it, without the environment. @default - those that its providers need */
+  readonly after?: readonly string[];
+}

@@ -1,0 +1,23 @@
+import { z } from 'zod';
+import { shown } from '../../constructs/explain';
+import { url } from '../../constructs/formats';
+import { alertRoutes } from '../../constructs/monitoring/alert-routes';
+
+export const monitoring = z.union(
+  [
+    z.literal(false),
+    z.strictObject({
+      /** Size of the volume for metrics. @default 20 */
+      storageGiB: z.int().min(1).max(16_384).default(20),
+      /** Memory of Prometheus. @default 1024 */
+      memoryMiB: z.int().min(256).default(1024),
+      /** Whether Grafana shows the dashboards. @default true */
+      grafana: z.boolean().default(true),
+      /** Who gets alerts, by severity. @default - nobody: alerts are only shown */
+      routes: alertRoutes.default({}),
+      /** URL of docs/alerts.md. @default - `alertsPage` of the organization */
+      alertsPage: url.optional(),
+    }),
+  ],
+  { error: ({ input }) => `${shown(input)} is not possible here. Write false to leave monitoring out, or an object.` },
+);

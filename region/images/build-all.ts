@@ -1,0 +1,39 @@
+import { mkdirSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { counted, table } from '../../cli/output';
+import { Steps } from '../../cli/progress';
+import { cacheFolder } from '../../cli/toolchain/cache';
+import { UserError } from '../../constructs/user-error';
+import { type BuiltImage, buildImage } from './build';
+import type { Recipe } from './images';
+
+/** Builds container images into a folder. @throws UserError if one of them cannot be built. */
+export async function buildImages(
+  recipes: readonly Recipe[],
+  given: string = join(cacheFolder, 'images'),
+): Promise<void> {
+  const folder = resolve(given);
+  mkdirSync(folder, { recursive: true });
+  const built: BuiltImage[] = [];
+  const steps = new Steps();
+  await steps.run(
+    recipes.map((recipe) =>
+      steps.step(recipe.name, async (say) => {
+        const image = await buildImage(recipe, folder, say);
+        built.push(image);
+        return image.contents;
+      }),
+    ),
+  );
+  const rows = built.map(({ name, contents, builtFrom, file }) => [
+    name,
+    contents,
+    builtFrom,
+    Math.round(statSync(file).size / 2 ** 20),
+  ]);
+  console.log(
+    `\n${table(['image', 'contents', 'built from', 'MiB'], rows)}\n\nImport them: ctr -n k8s.io images import ${folder}/<file>`,
+  );
+  if (steps.failures.length)
+    throw new UserError(`${counted(steps.failures.length, 'image')} could not be built. See above.`);
+}

@@ -1,0 +1,57 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { cacheFolder } from '../cli/toolchain/cache';
+import { createCgroup } from './cgroups';
+
+/** Name of the cgroups of the region, which its nodes are in. */
+export const cgroup = process.env['STRONGROOM_CGROUP'] ?? `strongroom-${process.pid}`;
+
+/** Folder of the region, which ends with it. */
+export const regionFolder = join(cacheFolder, cgroup);
+
+/** Arguments of `unshare` for a machine inside this one. */
+export const ownNamespaces = ['--mount', '--pid', '--net', '--ipc', '--uts', '--fork', '--kill-child', '--mount-proc'];
+
+/**
+ * Runs a program in namespaces of its own. Network, mounts and processes of the machine stay as they are, and nothing that the program
+ * starts can outlive it: the kernel kills a process namespace with its first process, and removes its networks and mounts.
+ *
+ * Only cgroups and files remain. A shell of its own session deletes them, even if this process is killed.
+ *
+ * @returns the exit code.
+ */
+export async function runInNamespaces(command: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
+  mkdirSync(regionFolder, { recursive: true, mode: 0o700 });
+  // Here, because only the machine's own process namespace shows all processes of a cgroup.
+  createCgroup(cgroup);
+  const program = spawn(
+    'setpriv',
+    ['--pdeathsig', 'KILL', 'unshare', ...ownNamespaces, 'dumb-init', '--single-child', '--', ...command],
+    {
+      env: { ...env, STRONGROOM_CGROUP: cgroup },
+      stdio: 'inherit',
+    },
+  );
+  const sweeper = spawn('sh', ['-c', sweep, 'sweeper', String(program.pid), regionFolder, cgroup], {
+    stdio: 'ignore',
+    detached: true,
+  });
+  const [code, signal] = await once(program, 'exit');
+  await once(sweeper, 'exit');
+  return code ?? (signal === 'SIGTERM' ? 143 : 137);
+}
+
+const sweep = `trap '' INT TERM HUP
+tail --pid="$1" -s 0.1 -f /dev/null
+for try in $(seq 100); do
+  left=
+  for group in /sys/fs/cgroup/"$3" /sys/fs/cgroup/*/"$3"; do
+    [ -d "$group" ] || continue
+    find "$group" -depth -type d -exec rmdir {} + 2>/dev/null || left=yes
+  done
+  [ "$left" ] || break
+  sleep 0.1
+done
+rm -rf "$2"`;

@@ -1,0 +1,84 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { resolve } from 'node:path';
+import { colour } from '../cli/output';
+import { poll } from '../cli/poll';
+import { type Say, Steps } from '../cli/progress';
+import type { Environment } from '../config/environment';
+import { libraryRoot } from '../config/library';
+import { UserError } from '../constructs/user-error';
+import { loadProject } from '../synth/load-project';
+import { environmentNamed, synthesizeOne } from '../synth/synthesize';
+import { regionVariables } from './aws';
+import { Deployment } from './deployment';
+import { regionFolder, runInNamespaces } from './namespaces';
+import { findPrograms } from './programs';
+import { missingRequirements } from './requirements';
+
+/** Creates a region of AWS on this machine, deploys an environment into it, and runs a command or a shell there. Then deletes the region. */
+export async function up(name: string, command: readonly string[]): Promise<void> {
+  const environment = environmentNamed(loadProject().environments, name);
+  const { STRONGROOM_REGION: around } = process.env;
+  if (around) throw new UserError(`This shell is in the region of '${around}'. Exit it first.`);
+  if (!environment.disposable) {
+    throw new UserError(
+      `'${name}' gives its recovery shares to their holders. Use a disposable environment, such as local.`,
+    );
+  }
+  if (process.env['STRONGROOM_CGROUP']) return deploy(environment, command);
+  const missing = await missingRequirements(synthesizeOne(name).stacks);
+  if (missing.length > 0) throw new UserError(missing.join('\n'));
+  const again = [process.execPath, resolve(libraryRoot, 'cli/bin.js'), 'up', name, '--', ...command];
+  process.exitCode = await enterRegion(environment, again);
+}
+
+/**
+ * Runs a program in the namespaces of a region. All other programs of a region are built before, because it has no access to the internet.
+ *
+ * @param env @default - the variables of this process
+ * @returns the exit code.
+ */
+export async function enterRegion(
+  environment: Environment,
+  command: readonly string[],
+  env = process.env,
+): Promise<number> {
+  const steps = new Steps();
+  const find = (say: Say) => findPrograms(say).then(() => undefined);
+  await steps.run([steps.step('find or build the programs of a region', find)]);
+  return steps.failures.length > 0 ? 1 : runInNamespaces(command, { ...env, ...regionVariables(environment) });
+}
+
+/** Deploys an environment, and runs a command or a shell. The region ends with this process. */
+async function deploy(environment: Environment, command: readonly string[]): Promise<void> {
+  const { name } = environment;
+  const deployment = new Deployment(environment, synthesizeOne(name).stacks);
+  const steps = new Steps();
+  for (const { title, work } of deployment.steps) {
+    await steps.run([steps.step(title, work)]);
+    if (steps.failures.length > 0) break;
+  }
+  const failed = steps.failures.length > 0;
+  if (failed && (command.length > 0 || !process.stdin.isTTY)) process.exit(1);
+  const vault = failed ? undefined : await poll(() => deployment.vault().health(), 10);
+  const version = typeof vault === 'object' ? `, with Vault ${vault.version}` : '';
+  const state = failed ? colour.red('A step failed.') : colour.green(`'${name}' is deployed${version}.`);
+  if (command.length === 0) console.log(welcome(name, state));
+  const [program = process.env['SHELL'] ?? 'sh', ...args] = command;
+  const env = { ...deployment.variables, STRONGROOM_REGION: name };
+  const [code] = await once(spawn(program, args, { stdio: 'inherit', env }), 'exit');
+  process.exit(code ?? 1);
+}
+
+/** Says how to look around. */
+function welcome(environment: string, state: string): string {
+  return `
+${state}
+This shell is inside the region, and logged in to AWS, to the cluster and to Vault:
+  kubectl get pods --all-namespaces
+  vault status
+  aws s3 ls
+  npx strongroom plan ${environment} platform
+To delete the region, exit the shell. Logs: ${regionFolder}/logs
+`;
+}

@@ -1,0 +1,36 @@
+import { severities } from '../../../constructs/monitoring/alert';
+import { type AlertRoutes, alertmanagerConfig } from '../../../constructs/monitoring/alert-routes';
+import { prod } from '../../../environments/prod';
+import { runTool } from './promtool';
+
+const config = alertmanagerConfig(prod.monitoring.routes);
+
+test.for([
+  ['critical', 'critical'],
+  ['warning', 'warning'],
+  ['heartbeat', 'heartbeat'],
+  ['unknown', 'nobody'],
+])('an alert that is %s goes to %s', async ([severity, receiver], { skip }) => {
+  const args = ['config', 'routes', 'test', '--config.file=config.json', `severity=${severity}`];
+  expect((await runTool(skip, 'amtool', args, { 'config.json': config })).trim()).toBe(receiver);
+});
+
+test('Alertmanager accepts the routes of every environment, also without receivers', async ({ skip }) => {
+  const routes: readonly AlertRoutes[] = [{}, { warning: { slack: 'alerts' } }, prod.monitoring.routes];
+  for (const one of routes) {
+    const output = await runTool(skip, 'amtool', ['check-config', 'config.json'], {
+      'config.json': alertmanagerConfig(one),
+    });
+    expect(output).toContain('SUCCESS');
+  }
+});
+
+test('critical alerts go to Slack and by email, and secrets come from files', () => {
+  const receivers = config.receivers.filter(({ name }) => name !== 'nobody');
+  expect(receivers.map(({ name }) => name)).toEqual(severities);
+  expect(receivers[0]).toMatchObject({
+    slack_configs: [{ channel: '#security-alerts', api_url_file: '/etc/alertmanager/receivers/slack-security-alerts' }],
+    email_configs: [{ to: 'oncall@strongroom.example' }],
+  });
+  expect(JSON.stringify(config)).not.toMatch(/"(api_url|password|smtp_auth_password|routing_key)"/);
+});

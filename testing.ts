@@ -1,0 +1,2 @@
+// The import `strongroom/testing`.
+export {};
