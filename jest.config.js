@@ -6,6 +6,8 @@ module.exports = {
   testMatch: ['**/*.test.ts'],
   maxWorkers: '100%',
   transform: {},
-  globalSetup: './test/temporary-folder.ts',
+  globalSetup: './test/temporary-folder.js',
+  // Loads TypeScript, as for every other program of a clone.
+  setupFiles: ['./test/loader.mjs'],
   setupFilesAfterEnv: ['./test/setup.ts'],
 };

@@ -5,7 +5,10 @@ import { join, resolve } from 'node:path';
 import { completed, filesOf } from '../../cli/env-new';
 import { newEnvironment } from '../../config/new-environment';
 import { placeholdersIn } from '../../config/placeholders';
+import { restoreAfterEach } from '../conditions';
 import { loadEnvironments } from '../example/project';
+
+restoreAfterEach();
 
 const existing = loadEnvironments();
 const holders = ['ann', 'ben', 'cleo', 'dan']

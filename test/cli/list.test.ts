@@ -4,7 +4,10 @@ import type { EnvironmentInput } from '../../config/environment';
 import { prod } from '../../environments/prod';
 import { addStacks } from '../../stacks/environment-stacks';
 import { synthesizeApp } from '../../synth/synthesize-app';
+import { restoreAfterEach } from '../conditions';
 import { example, readEnvironment } from '../example/project';
+
+restoreAfterEach();
 
 function stacksOf(input: EnvironmentInput) {
   const environment = readEnvironment(input).data!;

@@ -1,7 +1,10 @@
 import { readAges } from '../../cli/rotation';
 import { declaredSecrets, freshness, printOutcomes, readStatus } from '../../cli/secrets';
 import { synthesizeAll } from '../all-stacks';
+import { restoreAfterEach } from '../conditions';
 import { metadata, type Reply, vaultStub } from './vault-stub';
+
+restoreAfterEach();
 
 const now = new Date('2026-02-01T03:17:00Z');
 const secretOf = (name: string) => ({ path: `shop/${name}`, mount: 'shop', name, stack: 'dev-tenant-shop' });

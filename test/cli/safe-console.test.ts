@@ -1,5 +1,8 @@
 import { createColors } from 'picocolors';
 import { withoutControls, withSafeConsole } from '../../cli/safe-console';
+import { restoreAfterEach } from '../conditions';
+
+restoreAfterEach();
 
 const colour = createColors(true);
 const paints = [colour.red, colour.green, colour.yellow, colour.magenta, colour.cyan, colour.bold, colour.dim];

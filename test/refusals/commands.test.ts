@@ -3,7 +3,10 @@ import { Socket } from 'node:net';
 import type { Command } from 'commander';
 import { commandLine } from '../../cli/strongroom';
 import { runProgram } from '../cli/run-program';
+import { restoreAfterEach } from '../conditions';
 import { loadEnvironments } from '../example/project';
+
+restoreAfterEach();
 
 const page = readFileSync('docs/refusals/commands.md', 'utf8');
 /** The page lists the environments of this repository. A fork has others. */

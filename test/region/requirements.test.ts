@@ -1,23 +1,18 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { synthesizeOne } from '../../synth/synthesize';
+import * as requirements from '../../region/requirements';
+import { restoreAfterEach } from '../conditions';
 
-const cache = mkdtempSync(join(tmpdir(), 'cache-'));
-const { stacks } = synthesizeOne('local');
-let requirements: typeof import('../../region/requirements');
+restoreAfterEach();
 
-beforeAll(async () => {
-  // These are read when the module is loaded.
-  process.env['XDG_CACHE_HOME'] = cache;
-  for (const name of ['PROVIDER_MIRROR', 'CHARTS', 'IMAGES']) process.env[`STRONGROOM_${name}`] = '';
-  requirements = await import('../../region/requirements');
-});
-afterAll(() => rmSync(cache, { recursive: true }));
-
-test('all that a machine lacks is listed at once, with the way to get it', async () => {
-  process.env['PATH'] = __dirname;
-  const missing = (await requirements.missingRequirements(stacks)).join('\n');
+test('all that a machine lacks is listed at once, with the way to get it', () => {
+  // The variables are read when the module is loaded.
+  const env = { XDG_CACHE_HOME: mkdtempSync(join(tmpdir(), 'cache-')), PATH: __dirname, TMPDIR: tmpdir() };
+  const script = `const { stacks } = require('./synth/synthesize.ts').synthesizeOne('local');
+    require('./region/requirements.ts').missingRequirements(stacks).then((lines) => console.log(lines.join('\\n')));`;
+  const missing = execFileSync(process.execPath, ['-r', 'tsx/cjs', '-e', script], { env, encoding: 'utf8' });
   expect(missing).toMatch(/apt-get install .*conntrack containerd/);
   expect(missing).toContain('terraform is not on PATH. Install it: https://developer.hashicorp.com/terraform/install');
   expect(missing).toContain('strongroom/providers has no provider aws/5.100.0, ');
@@ -26,9 +21,8 @@ test('all that a machine lacks is listed at once, with the way to get it', async
 });
 
 test('on another system, only the way to Linux is shown', async () => {
-  const platform = jest.spyOn(process, 'platform', 'get').mockReturnValue('darwin');
-  const missing = await requirements.missingRequirements(stacks);
-  platform.mockRestore();
+  jest.spyOn(process, 'platform', 'get').mockReturnValue('darwin');
+  const missing = await requirements.missingRequirements([]);
   expect(missing).toEqual([expect.stringContaining('development container')]);
 });
 

@@ -3,9 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Deployment } from '../../../cli/bootstrap/deployment';
 import { synthesize } from '../../../synth/synthesize';
+import { restoreAfterEach } from '../../conditions';
 import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { useAws } from '../use-aws';
+
+restoreAfterEach();
 
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
 const { environments, stacks } = synthesize({ outdir: join(folder, 'cdktf.out') });

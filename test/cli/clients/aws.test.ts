@@ -1,8 +1,11 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import { awsAccess, awsAccessAs, awsRefusal } from '../../../cli/clients/aws';
+import { restoreAfterEach } from '../../conditions';
 import { awsStub } from '../doctor/aws-stub';
 import { useAws } from '../use-aws';
+
+restoreAfterEach();
 
 const sockets: Socket[] = [];
 const silent = createServer((socket) => sockets.push(socket.resume().on('error', () => {})));

@@ -2,6 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installationConfiguration, Terraform } from '../../../cli/clients/terraform';
+import { restoreAfterEach } from '../../conditions';
+
+restoreAfterEach();
 
 const folder = mkdtempSync(join(tmpdir(), 'terraform-'));
 const hashicorp = (...names: readonly string[]) =>
@@ -53,7 +56,6 @@ test('a provider that only the state needs is not installed, and the error names
 
 test('only one stack at a time writes to the plugin cache, also after a failure', async () => {
   process.env['STRONGROOM_PROVIDER_MIRROR'] = '';
-  onTestFinished(() => void vi.unstubAllEnvs());
   const script = '#!/bin/sh\necho start >> inits\nsleep 0.3\necho end >> inits\nexit 1\n';
   writeFileSync(join(folder, 'terraform'), script, { mode: 0o755 });
   const terraform = new Terraform({ PATH: `${folder}:${process.env['PATH']}` }, folder);

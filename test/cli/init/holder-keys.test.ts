@@ -9,8 +9,6 @@ const longAgo = { date: new Date('2020-01-01'), keyExpirationTime: 86_400 };
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 /** RSA keys take long to generate on a busy machine. */
-vi.setConfig({ testTimeout: 60_000 });
-afterAll(() => vi.resetConfig());
 
 const make = (options: Partial<KeyOptions> = {}) => generateKey({ ...curve, ...options, format: 'object' });
 const fingerprintOf = (key: PublicKey) => key.getFingerprint().toUpperCase();

@@ -1,11 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { restoreAfterEach } from '../../conditions';
 import { awsStub } from '../doctor/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { runProgram, SECRET } from '../run-program';
 import { type Reply, vaultStub } from '../vault-stub';
 import { HEALTH } from './fake-vault';
+
+restoreAfterEach();
 
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
 const terraform = fakeTerraform(folder);
@@ -60,7 +63,9 @@ beforeEach(() => {
   roles = ['ci-apply'];
   lock = {};
   discovery = (issuer) => Response.json({ issuer });
-  vi.stubGlobal('fetch', async (url: string) => discovery(url.replace('/.well-known/openid-configuration', '')));
+  jest
+    .spyOn(globalThis, 'fetch')
+    .mockImplementation(async (url: string) => discovery(url.replace('/.well-known/openid-configuration', '')));
   fakeTerraform(folder);
   const [address, begunAt] = [vault.address, 'once'];
   const record = { environment: 'local', address, vaultVersion: '2.0.4', threshold: 3, begunAt, shares: [] };
@@ -68,7 +73,6 @@ beforeEach(() => {
   writeFileSync('vault-ca.test.crt', '-----BEGIN CERTIFICATE-----');
 });
 afterEach(() => {
-  vi.unstubAllGlobals();
   rmSync('vault-ca.test.crt');
 });
 

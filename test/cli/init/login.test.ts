@@ -3,7 +3,10 @@ import { VaultClient } from '../../../cli/clients/vault';
 import { findLogin, type Login, proveLogin } from '../../../cli/init/login';
 import { prod } from '../../../environments/prod';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { restoreAfterEach } from '../../conditions';
 import { parseEnvironment } from '../../example/project';
+
+restoreAfterEach();
 
 const environment = parseEnvironment(prod);
 const inner = new SynthesizedStack(
@@ -70,8 +73,6 @@ test('the request for AWS is signed for this Vault, carries no secret key, and g
   );
   expect(JSON.stringify(signed) + text(signed['iam_request_headers']!)).not.toContain('known-to-nobody');
 });
-
-afterEach(() => vi.unstubAllEnvs());
 
 class LoginVault extends VaultClient {
   readonly revoked: (string | undefined)[] = [];

@@ -3,10 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readPlans, savePlans } from '../../../cli/plan/saved-plans';
 import { synthesizeAll } from '../../all-stacks';
+import { restoreAfterEach } from '../../conditions';
 import { type AwsAnswers, awsStub } from '../doctor/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { SECRET } from '../run-program';
 import { useAws } from '../use-aws';
+
+restoreAfterEach();
 
 const dev = synthesizeAll().environments.find(({ name }) => name === 'dev')!;
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));

@@ -11,8 +11,11 @@ import type { Environment } from '../../../config/environment';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { synthesizeAll } from '../../all-stacks';
 import { resource, stackOf } from '../../checks/guardrails/findings';
+import { restoreAfterEach } from '../../conditions';
 import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
 import { useAws } from '../use-aws';
+
+restoreAfterEach();
 
 const { environments, stacks } = synthesizeAll();
 let answers: AwsAnswers;
@@ -21,7 +24,6 @@ beforeAll(async () => {
   stub = await awsStub(() => answers);
 });
 useAws(() => stub.url);
-afterEach(() => vi.unstubAllGlobals());
 afterAll(() => stub.stop());
 
 /** Runs a check for an environment of this repository. */
@@ -81,7 +83,7 @@ test('roles that neither a stack nor bootstrap creates have to exist', async () 
 test('an issuer has to answer with its own name', async () => {
   const own = [stackOf(resource('vault_jwt_auth_backend', { oidc_discovery_url: 'https://login.shop.test' }))];
   const answer = async (response: () => Response | Promise<Response>) => {
-    vi.stubGlobal('fetch', async () => response());
+    jest.spyOn(globalThis, 'fetch').mockImplementation(async () => response());
     return run(issuers, 'prod', { own });
   };
   expect(await answer(() => Response.json({ issuer: 'https://login.shop.test' }))).toMatchObject({ verdict: 'ok' });
@@ -99,7 +101,7 @@ test('an issuer has to answer with its own name', async () => {
 
 describe('GitHub', () => {
   const answer = (name: string | undefined, rules: readonly object[] = []) => {
-    vi.stubGlobal('fetch', async (url: string) => {
+    jest.spyOn(globalThis, 'fetch').mockImplementation(async (url: string) => {
       if (!name) return new Response('', { status: 404 });
       return Response.json(url.includes('/environments/') ? { protection_rules: rules } : { full_name: name });
     });

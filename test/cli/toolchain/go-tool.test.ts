@@ -1,41 +1,48 @@
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { findGoTool } from '../../../cli/toolchain/go-tool';
-import { finish, output } from '../../../cli/toolchain/toolchain';
+import { restoreAfterEach } from '../../conditions';
 
-vi.mock('../../../cli/toolchain/cache', () => ({
-  cacheFolder: '/no/cache',
-  intoCache: (_: string, fill: (folder: string) => Promise<void>) => fill('/no/cache'),
-}));
-vi.mock('../../../cli/toolchain/toolchain', () => ({ output: jest.fn(), finish: jest.fn() }));
+restoreAfterEach();
 
-/** @param has What the programs of this machine print as their version. */
-function find(has: Readonly<Record<string, string>>, versionArgument?: string) {
-  vi.mocked(output).mockImplementation(async (program) => has[program]);
+/** @param has What the programs of this machine print as their version. Its `go` fails to build, so nothing enters the cache. */
+async function find(has: Readonly<Record<string, string>>, versionArgument?: string) {
+  const folder = mkdtempSync(join(tmpdir(), 'programs-'));
+  const log = join(folder, 'builds');
+  for (const [program, version] of Object.entries(has)) {
+    const script = `#!/bin/sh\nif [ "$1" = build ]; then echo "$*" > ${log}; exit 1; fi\necho '${version}'\n`;
+    writeFileSync(join(folder, program), script, { mode: 0o755 });
+  }
+  process.env['PATH'] = folder;
   const wanted = {
-    name: 'vault-previous',
+    name: 'old-vault',
+    folder: 'vault-previous',
     module: 'github.com/hashicorp/vault',
     packages: 1,
     without: 'no Vault is upgraded',
   };
-  return findGoTool({ ...wanted, ...(versionArgument && { versionArgument }) }, () => {});
+  const tool = await findGoTool({ ...wanted, ...(versionArgument && { versionArgument }) }, () => {});
+  return { tool, build: existsSync(log) ? readFileSync(log, 'utf8') : undefined };
 }
 
-const onPath = { 'vault-previous': 'Vault v9.9.9', go: 'go version go1.26.8' };
+const onPath = { 'old-vault': 'Vault v9.9.9', go: 'go version go1.26.8' };
 
 test('what PATH has is taken, whatever its version', async () => {
-  expect(await find(onPath, 'version')).toMatchObject({ version: '9.9.9', from: 'PATH' });
-  expect(finish).not.toHaveBeenCalled();
+  expect(await find(onPath, 'version')).toMatchObject({ tool: { version: '9.9.9', from: 'PATH' }, build: undefined });
 });
 
 test('where no other version than the pinned one will do, it is built, whatever PATH has', async () => {
-  expect(await find(onPath)).toMatchObject({ from: 'cache' });
-  expect(finish).toHaveBeenCalled();
+  const { tool, build } = await find(onPath);
+  expect(build).toMatch(/^build -C .*vault-previous .* github.com\/hashicorp\/vault$/m);
+  expect(tool).toMatchObject({ sentence: expect.stringContaining('old-vault could not be built') });
 });
 
 test('where nothing is built, the sentence names what to install', async () => {
-  expect(await find({ 'vault-previous': 'Vault v9.9.9' })).toMatchObject({
+  expect((await find({ 'old-vault': 'Vault v9.9.9' })).tool).toMatchObject({
     sentence: 'go is not on PATH, so no Vault is upgraded; install it',
   });
-  expect(await find({}, 'version')).toMatchObject({
-    sentence: 'neither vault-previous nor go is on PATH, so no Vault is upgraded; install one of them',
+  expect((await find({}, 'version')).tool).toMatchObject({
+    sentence: 'neither old-vault nor go is on PATH, so no Vault is upgraded; install one of them',
   });
 });

@@ -1,6 +1,6 @@
 import { clusterAlerts } from '../../../constructs/cluster/alerts';
 import { monitoringAlerts } from '../../../constructs/monitoring/alerts';
-import { checkAlerts } from '../monitoring/promtool';
+import { checkAlerts, testWithPrometheus } from '../monitoring/promtool';
 
 const healthy = {
   'up{job="kubelet",instance="10.0.0.1:10250"}': '1x60',
@@ -14,24 +14,27 @@ const healthy = {
 };
 const [target, probe, delivery, node, disk, pod, budget, info] = Object.keys(healthy) as [string, ...string[]];
 
-test('each problem of the cluster and of the monitoring raises its alert in time, and no other', async ({ skip }) => {
-  const alerts = [
-    ...clusterAlerts('monitoring'),
-    ...monitoringAlerts('monitoring').filter(({ name }) => name !== 'Watchdog'),
-  ];
-  const since = (minute: number, alert: string, series = '', values = '') => ({
-    alert,
-    minute,
-    changes: { [series]: values },
-  });
-  await checkAlerts(skip, alerts, healthy, [
-    since(20, 'TargetDown', target, '1x9 0x50'),
-    since(20, 'TargetDown', probe, '1x9 0x50'),
-    since(10, 'AlertsNotDelivered', delivery, '0x9 1x50'),
-    since(20, 'ClusterMetricsMissing', info, '1x9 stale'),
-    since(15, 'NodeNotReady', node, '1x9 0x50'),
-    since(20, 'NodePressure', disk, '0x9 1x50'),
-    since(25, 'PodPending', pod, '0x9 1x50'),
-    since(40, 'DrainBlocked', budget, '1x9 0x50'),
-  ]);
-});
+testWithPrometheus(
+  'each problem of the cluster and of the monitoring raises its alert in time, and no other',
+  async () => {
+    const alerts = [
+      ...clusterAlerts('monitoring'),
+      ...monitoringAlerts('monitoring').filter(({ name }) => name !== 'Watchdog'),
+    ];
+    const since = (minute: number, alert: string, series = '', values = '') => ({
+      alert,
+      minute,
+      changes: { [series]: values },
+    });
+    await checkAlerts(alerts, healthy, [
+      since(20, 'TargetDown', target, '1x9 0x50'),
+      since(20, 'TargetDown', probe, '1x9 0x50'),
+      since(10, 'AlertsNotDelivered', delivery, '0x9 1x50'),
+      since(20, 'ClusterMetricsMissing', info, '1x9 stale'),
+      since(15, 'NodeNotReady', node, '1x9 0x50'),
+      since(20, 'NodePressure', disk, '0x9 1x50'),
+      since(25, 'PodPending', pod, '0x9 1x50'),
+      since(40, 'DrainBlocked', budget, '1x9 0x50'),
+    ]);
+  },
+);

@@ -1,15 +1,14 @@
 import { complianceAlerts } from '../../../constructs/compliance/alerts';
-import { checkAlerts } from '../monitoring/promtool';
+import { checkAlerts, testWithPrometheus } from '../monitoring/promtool';
 
 const metric = (name: string) => `kube_cronjob_${name}{namespace="vault",cronjob="compliance-check"}`;
 const [started, passed] = [metric('status_last_schedule_time'), metric('status_last_successful_time')];
 const ago = (hours: number) => `${-hours * 3600}x60`;
 
-test('a check that fails, has never passed, or does not start raises an alert', async ({ skip }) => {
+testWithPrometheus('a check that fails, has never passed, or does not start raises an alert', async () => {
   const healthy = { [started]: ago(23), [passed]: ago(22.5), [metric('created')]: ago(99) };
   const problems = [{ [started]: ago(1) }, { [passed]: '_x60' }, { [started]: ago(27), [passed]: ago(26) }];
   await checkAlerts(
-    skip,
     complianceAlerts('vault'),
     healthy,
     problems.map((changes) => ({ alert: 'ComplianceFailed', minute: 15, changes })),

@@ -1,24 +1,25 @@
 import { severities } from '../../../constructs/monitoring/alert';
 import { type AlertRoutes, alertmanagerConfig } from '../../../constructs/monitoring/alert-routes';
 import { prod } from '../../../environments/prod';
-import { runTool } from './promtool';
+import { runTool, testWithPrometheus } from './promtool';
 
 const config = alertmanagerConfig(prod.monitoring.routes);
 
-test.for([
+for (const [severity, receiver] of [
   ['critical', 'critical'],
   ['warning', 'warning'],
   ['heartbeat', 'heartbeat'],
   ['unknown', 'nobody'],
-])('an alert that is %s goes to %s', async ([severity, receiver], { skip }) => {
-  const args = ['config', 'routes', 'test', '--config.file=config.json', `severity=${severity}`];
-  expect((await runTool(skip, 'amtool', args, { 'config.json': config })).trim()).toBe(receiver);
-});
+])
+  testWithPrometheus(`an alert that is ${severity} goes to ${receiver}`, async () => {
+    const args = ['config', 'routes', 'test', '--config.file=config.json', `severity=${severity}`];
+    expect((await runTool('amtool', args, { 'config.json': config })).trim()).toBe(receiver);
+  });
 
-test('Alertmanager accepts the routes of every environment, also without receivers', async ({ skip }) => {
+testWithPrometheus('Alertmanager accepts the routes of every environment, also without receivers', async () => {
   const routes: readonly AlertRoutes[] = [{}, { warning: { slack: 'alerts' } }, prod.monitoring.routes];
   for (const one of routes) {
-    const output = await runTool(skip, 'amtool', ['check-config', 'config.json'], {
+    const output = await runTool('amtool', ['check-config', 'config.json'], {
       'config.json': alertmanagerConfig(one),
     });
     expect(output).toContain('SUCCESS');

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { synthesizeAll } from '../../all-stacks';
 import { deployedMonitoring } from './deployed';
@@ -15,7 +15,7 @@ const page = `# Alerts
 
 What each alert means, and what to do first. Messages of Alertmanager link here. [Monitoring](monitoring.md) describes who gets them.
 
-The queries are those of \`prod\`. This page is generated from the alerts in the code: \`npx vitest run test/constructs/monitoring/alerts-page.test.ts --update\`.
+The queries are those of \`prod\`. This page is generated from the alerts in the code: \`STRONGROOM_WRITE_EXAMPLES=1 npx jest alerts-page\`.
 ${rules
   .map(
     ({ alert, expr, labels, annotations, ...rule }) => `
@@ -32,8 +32,10 @@ ${expr}
   )
   .join('')}`;
 
-test('docs/alerts.md has every alert, and what to do', async () => {
-  await expect(page).toMatchFileSnapshot(join(folder, 'alerts.md'));
+test('docs/alerts.md has every alert, and what to do', () => {
+  const file = join(folder, 'alerts.md');
+  if (process.env['STRONGROOM_WRITE_EXAMPLES']) writeFileSync(file, page);
+  expect(readFileSync(file, 'utf8')).toBe(page);
 });
 
 test('every alert links to its section, and names only pages that exist', () => {

@@ -8,6 +8,11 @@ const packages = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-
 /** Programs of these packages. */
 export type PrometheusTool = (typeof packages)[number] | 'promtool' | 'amtool';
 
+const name = 'prometheus';
+
+/** Path of a program, once it is downloaded. */
+export const prometheusTool = (tool: PrometheusTool) => join(cacheFolder, name, 'usr/bin', tool);
+
 /**
  * Downloads the Debian packages of Prometheus once, and unpacks them. Nothing is installed.
  *
@@ -16,7 +21,6 @@ export type PrometheusTool = (typeof packages)[number] | 'promtool' | 'amtool';
 export async function findPrometheusTools(
   progress: Progress = () => {},
 ): Promise<((tool: PrometheusTool) => string) | string> {
-  const name = 'prometheus';
   try {
     if (!existsSync(join(cacheFolder, name))) {
       await intoCache(name, async (folder) => {
@@ -36,7 +40,7 @@ export async function findPrometheusTools(
         rmSync(lists, { recursive: true });
       });
     }
-    return (tool) => join(cacheFolder, name, 'usr/bin', tool);
+    return prometheusTool;
   } catch (error) {
     return `Debian's packages of Prometheus cannot be downloaded: ${(error as Error).message}`;
   }

@@ -1,10 +1,10 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { TestContext } from 'vitest';
 import { type Alert, alertingRule } from '../../../constructs/monitoring/alert';
-import { findPrometheusTools, type PrometheusTool } from './prometheus-tools';
+import { testUnless } from '../../conditions';
+import { type PrometheusTool, prometheusTool } from './prometheus-tools';
 
 /** Values of series, one for each minute, as promtool reads them: `1x9 0x50` is 1 for ten minutes, then 0. */
 export type Series = Readonly<Record<string, string>>;
@@ -18,8 +18,20 @@ export interface Problem {
   readonly changes: Series;
 }
 
-/** Skips a test, with the reason. */
-type Skip = TestContext['skip'];
+/** Jest must know what it skips before the first test runs, so another process downloads the programs. */
+function whyMissing(): string | undefined {
+  if (existsSync(prometheusTool('promtool'))) return undefined;
+  const script = `require('./prometheus-tools.ts').findPrometheusTools().then((found) => typeof found === 'string' && console.log(found))`;
+  const { stdout, stderr, status } = spawnSync(process.execPath, ['-r', 'tsx/cjs', '-e', script], {
+    cwd: __dirname,
+    encoding: 'utf8',
+  });
+  if (status !== 0) throw new Error(stderr);
+  return stdout.trim();
+}
+
+/** A test that needs the programs of Prometheus. */
+export const testWithPrometheus = testUnless(whyMissing());
 
 /**
  * Evaluates alerts over an hour of a healthy platform, and then with each problem. All the time, a tenant exports the same metrics with healthy
@@ -27,7 +39,7 @@ type Skip = TestContext['skip'];
  *
  * @throws Error with the output of promtool if an alert fires that should not, or does not fire.
  */
-export async function checkAlerts(skip: Skip, alerts: readonly Alert[], healthy: Series, problems: readonly Problem[]) {
+export async function checkAlerts(alerts: readonly Alert[], healthy: Series, problems: readonly Problem[]) {
   const rules = alerts.map((alert) => alertingRule(alert, 'https://example.org/alerts.md'));
   const firing = (minute: number, names: readonly string[]) => ({
     expr: 'count by (alertname) (ALERTS{alertstate="firing"})',
@@ -49,30 +61,27 @@ export async function checkAlerts(skip: Skip, alerts: readonly Alert[], healthy:
       scenario(alert, { ...healthy, ...changes }, [firing(minute - 1, []), firing(minute, [alert])]),
     ),
   ];
-  await runTool(skip, 'promtool', ['test', 'rules', 'tests.json'], {
+  await runTool('promtool', ['test', 'rules', 'tests.json'], {
     'rules.json': { groups: [{ name: 'alerts', rules }] },
     'tests.json': { rule_files: ['rules.json'], evaluation_interval: '1m', tests },
   });
 }
 
 /**
- * Runs a tool in a folder with these files. Skips the test if this machine cannot have the tool.
+ * Runs a tool in a folder with these files.
  *
  * @returns its output.
  * @throws Error with its output if it fails.
  */
 export async function runTool(
-  skip: Skip,
   tool: PrometheusTool,
   args: readonly string[],
   files: Readonly<Record<string, object>>,
 ): Promise<string> {
-  const tools = await findPrometheusTools();
-  if (typeof tools === 'string') return skip(tools);
   const folder = mkdtempSync(join(tmpdir(), `${tool}-`));
   try {
     for (const [file, content] of Object.entries(files)) writeFileSync(join(folder, file), JSON.stringify(content));
-    return execFileSync(tools(tool), args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
+    return execFileSync(prometheusTool(tool), args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
   } catch (error) {
     const { stdout, stderr } = error as { readonly stdout: string; readonly stderr: string };
     throw new Error(`${stdout}${stderr}`);

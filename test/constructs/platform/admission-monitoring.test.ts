@@ -1,5 +1,5 @@
 import { admissionAlerts } from '../../../constructs/platform/admission-monitoring';
-import { checkAlerts } from '../monitoring/promtool';
+import { checkAlerts, testWithPrometheus } from '../monitoring/promtool';
 
 const own = 'namespace="gatekeeper-system"';
 const webhook = `up{${own},pod="gatekeeper-controller-manager-1"}`;
@@ -20,8 +20,8 @@ const healthy = {
   [bucket('+Inf')]: '0+60x60',
 };
 
-test('each problem of Gatekeeper raises its alert in time, and no other', async ({ skip }) => {
-  await checkAlerts(skip, admissionAlerts, healthy, [
+testWithPrometheus('each problem of Gatekeeper raises its alert in time, and no other', async () => {
+  await checkAlerts(admissionAlerts, healthy, [
     { alert: 'GatekeeperDown', minute: 15, changes: { [webhook]: '1x9 0x50' } },
     { alert: 'GatekeeperAuditStale', minute: 20, changes: { [audit]: '0+60x9 540x50' } },
     { alert: 'GatekeeperSlow', minute: 20, changes: { [bucket('1')]: '0+60x9 540x50' } },

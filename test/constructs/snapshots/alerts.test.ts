@@ -1,10 +1,10 @@
 import { snapshotAlerts } from '../../../constructs/snapshots/alerts';
-import { checkAlerts } from '../monitoring/promtool';
+import { checkAlerts, testWithPrometheus } from '../monitoring/promtool';
 
 const job = '{namespace="vault",cronjob="vault-snapshot"}';
 const HOUR = 3600;
 
-test('an old snapshot raises an alert, also if there never was one', async ({ skip }) => {
+testWithPrometheus('an old snapshot raises an alert, also if there never was one', async () => {
   const [daily, hourly] = ['0 1 * * *', '0 * * * *'].map((schedule) =>
     snapshotAlerts({ namespace: 'vault', schedule }),
   );
@@ -12,9 +12,9 @@ test('an old snapshot raises an alert, also if there never was one', async ({ sk
   // Time begins with the test.
   const taken = (hoursAgo: number) => `${-hoursAgo * HOUR}x60`;
   const changes = { [success]: taken(26) };
-  await checkAlerts(skip, daily!, { [success]: taken(25), [created]: taken(99) }, [
+  await checkAlerts(daily!, { [success]: taken(25), [created]: taken(99) }, [
     { alert: 'VaultSnapshotOld', minute: 6, changes },
     { alert: 'VaultSnapshotOld', minute: 6, changes: { [success]: '_x60', [created]: taken(26) } },
   ]);
-  await checkAlerts(skip, hourly!, { [success]: taken(2) }, [{ alert: 'VaultSnapshotOld', minute: 5, changes }]);
+  await checkAlerts(hourly!, { [success]: taken(2) }, [{ alert: 'VaultSnapshotOld', minute: 5, changes }]);
 });

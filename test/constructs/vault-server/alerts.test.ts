@@ -1,5 +1,5 @@
 import { vaultAlerts } from '../../../constructs/vault-server/alerts';
-import { checkAlerts, type Problem } from '../monitoring/promtool';
+import { checkAlerts, type Problem, testWithPrometheus } from '../monitoring/promtool';
 
 const audit = 'namespace="vault",persistentvolumeclaim="audit-vault-0"';
 
@@ -88,15 +88,16 @@ const problems: readonly Problem[] = [
 
 const alerts = vaultAlerts({ namespace: 'vault', nodes: 3 });
 
-test('each problem of Vault raises its alert in time, and no other, while a tenant exports healthy metrics', async ({
-  skip,
-}) => {
-  await checkAlerts(skip, alerts, healthy, problems);
-});
+testWithPrometheus(
+  'each problem of Vault raises its alert in time, and no other, while a tenant exports healthy metrics',
+  async () => {
+    await checkAlerts(alerts, healthy, problems);
+  },
+);
 
-test('a tenant that exports the metrics of each problem raises no alert of Vault', async ({ skip }) => {
+testWithPrometheus('a tenant that exports the metrics of each problem raises no alert of Vault', async () => {
   const exported = problems
     .flatMap(({ changes }) => Object.entries(changes))
     .map(([series, values]) => [series.replace('namespace="vault"', 'namespace="tenant"'), values]);
-  await checkAlerts(skip, alerts, { ...healthy, ...Object.fromEntries(exported) }, []);
+  await checkAlerts(alerts, { ...healthy, ...Object.fromEntries(exported) }, []);
 });

@@ -15,6 +15,7 @@ import { gunzipSync } from 'node:zlib';
 import { folders } from '../../../constructs/vault-server/names';
 import { auditRotation, auditUpload, certificateReloader } from '../../../constructs/vault-server/sidecars';
 import type { Container } from '../../../constructs/vault-server/vault-values';
+import { testUnless } from '../../conditions';
 
 interface SidecarRun {
   /** Initial files in the folder that the container mounts. */
@@ -175,23 +176,26 @@ describe('audit log rotation', () => {
   });
 });
 
-test.skipIf(cannotMount)('a log on a full volume is uploaded without being compressed, and makes room', () => {
-  const out = mkdtempSync(join(tmpdir(), 'out-'));
-  const [rotation, upload] = [auditRotation('vault:1', auditLog), auditUpload(auditLog)];
-  const fill = `head -c 100000 /dev/urandom | tee audit-20261122T000000Z.log > ${out}/written; cat /dev/zero > audit.log || true`;
-  // The upload begins after the second pause of the rotation.
-  runSidecar(
-    { ...upload, args: [`${rotation.args[0]}${upload.args[0]}`] },
-    {
-      files: {},
-      size: '256k',
-      pauses: [fill, '', 'exit 1', '', `ls > ${out}/left; exit 1`],
-      programs: { pkill: ':', aws: `while [ "$1" != --body ]; do shift; done; cp "$2" ${out}/sent` },
-    },
-  );
-  expect(readFileSync(join(out, 'sent'))).toEqual(readFileSync(join(out, 'written')));
-  expect(readFileSync(join(out, 'left'), 'utf8')).toBe('audit.log\nuploaded\n');
-});
+testUnless(cannotMount && 'only root can mount a small volume')(
+  'a log on a full volume is uploaded without being compressed, and makes room',
+  () => {
+    const out = mkdtempSync(join(tmpdir(), 'out-'));
+    const [rotation, upload] = [auditRotation('vault:1', auditLog), auditUpload(auditLog)];
+    const fill = `head -c 100000 /dev/urandom | tee audit-20261122T000000Z.log > ${out}/written; cat /dev/zero > audit.log || true`;
+    // The upload begins after the second pause of the rotation.
+    runSidecar(
+      { ...upload, args: [`${rotation.args[0]}${upload.args[0]}`] },
+      {
+        files: {},
+        size: '256k',
+        pauses: [fill, '', 'exit 1', '', `ls > ${out}/left; exit 1`],
+        programs: { pkill: ':', aws: `while [ "$1" != --body ]; do shift; done; cp "$2" ${out}/sent` },
+      },
+    );
+    expect(readFileSync(join(out, 'sent'))).toEqual(readFileSync(join(out, 'written')));
+    expect(readFileSync(join(out, 'left'), 'utf8')).toBe('audit.log\nuploaded\n');
+  },
+);
 
 describe('audit log upload', () => {
   const container = auditUpload(auditLog);

@@ -4,6 +4,8 @@ import { delimiter, join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { htmlPage } from '../../../../checks/access/html';
 import { accessReport } from '../../../../checks/access/report';
+import { poll } from '../../../../cli/poll';
+import { testUnless } from '../../../conditions';
 import { inside, kubernetesRole, type Rules } from '../sample-stacks';
 
 const executablePath = (process.env['PATH'] ?? '')
@@ -33,7 +35,7 @@ describe('the page that access --html writes', () => {
     await browser?.close();
     rmSync(folder, { recursive: true });
   });
-  beforeEach(({ skip }) => skip(!executablePath, 'Chromium is missing. On Debian: apt-get install chromium'));
+  const test = testUnless(!executablePath && 'Chromium is missing. On Debian: apt-get install chromium');
 
   /** Fails if the page has an error, or requests anything. */
   async function open(data: Parameters<typeof htmlPage>[0], fragment = '', options: BrowserContextOptions = {}) {
@@ -82,7 +84,7 @@ describe('the page that access --html writes', () => {
     expect(removed).toMatch(/shop\/old.*removed\s*dev/s);
     expect(others).toEqual([]);
     await page.getByRole('navigation').getByText('dev').click();
-    await expect.poll(() => arrows(page)).toHaveLength(1);
+    expect(await poll(async () => ((await arrows(page)).length === 1 ? {} : 'not one arrow'), 30)).toEqual({});
   });
 
   test('starts with those who can escalate their privileges in any environment, and with environments that are new', async () => {
@@ -102,7 +104,9 @@ describe('the page that access --html writes', () => {
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
     await page.getByText('All people, workloads and secrets').click();
     await page.getByRole('searchbox').fill('name-499');
-    await expect.poll(() => page.locator('aside li').count()).toBe(1);
+    expect(await poll(async () => ((await page.locator('aside li').count()) === 1 ? {} : 'not one item'), 30)).toEqual(
+      {},
+    );
   });
 
   test('shows names from policies as text', async () => {

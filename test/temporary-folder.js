@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+const { mkdtempSync, rmSync } = require('node:fs');
+const { tmpdir } = require('node:os');
+const { join } = require('node:path');
 
 /** Gives all tests one folder for temporary files, and deletes it after them. */
-export default function setup(): void {
+module.exports = function setup() {
   const folder = mkdtempSync(join(tmpdir(), 'tests-'));
-  process.env['TMPDIR'] = folder;
+  process.env.TMPDIR = folder;
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-}
+};
