@@ -4,9 +4,10 @@ import { slackChannel } from '../constructs/monitoring/alert-routes';
 import { overlap, subnetOf } from '../constructs/network/cidr';
 import { UserError } from '../constructs/user-error';
 import { people } from '../policies/names';
-import { type Environment, type EnvironmentInput, parseEnvironment } from './environment';
+import type { Environment, EnvironmentInput } from './environment';
 import { type Project, readEnvironments } from './project';
-import { inCommon } from './schema/sharing';
+import { parseEnvironment } from './read-environment';
+import { inCommon } from './relations/sharing';
 
 const sizes = {
   small: {

@@ -5,10 +5,11 @@ import { text } from '../constructs/formats';
 import { requireOneCopy } from '../constructs/one-copy';
 import { UserError } from '../constructs/user-error';
 import type { ProjectConfig } from './define-config';
-import { type Environment, type EnvironmentContext, readEnvironment } from './environment';
+import type { Environment, EnvironmentContext } from './environment';
+import { readEnvironment } from './read-environment';
+import { conflicts, unknownNames } from './relations/sharing';
 import { distinct, keyName } from './schema/formats';
 import { type Organization, organizationSchema } from './schema/organization';
-import { conflicts, unknownNames } from './schema/sharing';
 import { versionOverrides } from './schema/versions';
 
 export const configFile = 'strongroom.config.ts';

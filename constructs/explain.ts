@@ -78,7 +78,8 @@ export function shown(value: unknown): string {
   }
 }
 
-function short(text: string): string {
+/** Cuts a text to one line of 80 characters. */
+export function short(text: string): string {
   const line = text.replace(/\p{Cc}/gu, (control) => JSON.stringify(control).slice(1, -1));
   return line.length > 80 ? `${line.slice(0, 77)}…` : line;
 }

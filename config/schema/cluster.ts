@@ -2,10 +2,8 @@ import { z } from 'zod';
 import { listed, shown } from '../../constructs/explain';
 import { cidr, namespace, roleArn } from '../../constructs/formats';
 import { isWithin } from '../../constructs/network/cidr';
-import type { Environment } from '../environment';
-import { knownProblem, kubernetesVersions } from '../versions';
-import { versionsOf } from '../versions-of';
-import { distinct, keyName, type Mistake, publicCidrs } from './formats';
+import { kubernetesVersions } from '../versions';
+import { distinct, keyName, publicCidrs } from './formats';
 import { instanceType } from './instance-types';
 
 const nodeGroup = z
@@ -83,23 +81,4 @@ export const cluster = z.strictObject({
 /** Larger than the network of a company usually is. */
 function isWide(block: string): boolean {
   return Number(block.split('/')[1]) < 16;
-}
-
-export function* clusterMistakes(environment: Environment): Iterable<Mistake> {
-  const { cluster, production } = environment;
-  const { kubernetesVersion, publicAccessCidrs } = cluster;
-  const problem = knownProblem(kubernetesVersion, versionsOf(environment).kubernetes);
-  if (problem) yield ['versions', problem];
-  if (!Object.values(cluster.nodeGroups).some(({ min, desired = min }) => desired > 0)) {
-    yield [
-      'cluster.nodeGroups',
-      'No group has a node, but CoreDNS needs one. Set desired or min of a group to 1 or more.',
-    ];
-  }
-  if (production && publicAccessCidrs.length > 0) {
-    yield [
-      'cluster.publicAccessCidrs',
-      `${publicAccessCidrs.join(', ')} could reach the API server. Production has no public endpoint: remove them.`,
-    ];
-  }
 }

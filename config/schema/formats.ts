@@ -3,9 +3,6 @@ import { shown } from '../../constructs/explain';
 import { cidr, text } from '../../constructs/formats';
 import { isWithin } from '../../constructs/network/cidr';
 
-/** A mistake in the relation of a field to others. */
-export type Mistake = readonly [field: string, sentence: string];
-
 /** A name that is a key of objects and an ID of constructs. */
 export function keyName(form: RegExp, rule: string) {
   return text(form, rule).refine((name) => !(name in Object.prototype), {

@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import { listed, shown } from '../../constructs/explain';
 import { cidr, text, whole } from '../../constructs/formats';
-import type { Environment } from '../environment';
-import { distinct, keyName, type Mistake } from './formats';
+import { distinct, keyName } from './formats';
 
 /** Stands for the load balancers in the public subnets, as a caller. */
 export const loadBalancer = 'load-balancer';
@@ -33,17 +31,3 @@ export const namespaces = z.record(
     memoryGiB: whole(1, 100_000).default(8),
   }),
 );
-
-export function* namespaceMistakes({ namespaces }: Environment): Iterable<Mistake> {
-  const known = [...Object.keys(namespaces), 'vault', loadBalancer];
-  for (const [name, { callers }] of Object.entries(namespaces)) {
-    for (const [port, names] of Object.entries(callers)) {
-      const unknown = names.findIndex((caller) => !known.includes(caller));
-      if (unknown === -1) continue;
-      yield [
-        `namespaces.${name}.callers.${port}.${unknown}`,
-        `${shown(names[unknown])} is not a namespace of this environment. Use ${listed(known)}.`,
-      ];
-    }
-  }
-}

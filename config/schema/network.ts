@@ -1,11 +1,7 @@
 import { z } from 'zod';
-import { zonesOf } from '../../constructs/aws/regions';
-import { listed } from '../../constructs/explain';
 import { cidr, text } from '../../constructs/formats';
-import { hostCount, overlap, prefixOf } from '../../constructs/network/cidr';
-import { subnetPlan } from '../../constructs/network/subnet-plan';
-import type { Environment } from '../environment';
-import { distinct, type Mistake, rangeOf } from './formats';
+import { prefixOf } from '../../constructs/network/cidr';
+import { distinct, rangeOf } from './formats';
 
 export const network = z.strictObject({
   /** Private range of the VPC, /16 to /20. No other environment may have a part of it. */
@@ -44,51 +40,3 @@ export const network = z.strictObject({
     }),
   ).default([]),
 });
-
-export function* networkMistakes({ cluster, network, production, region, vault }: Environment): Iterable<Mistake> {
-  const { availabilityZones, clientCidrs, nat } = network;
-  const zones = zonesOf(region);
-  const unknown = availabilityZones.find((zone) => !zones.includes(zone));
-  if (unknown !== undefined) {
-    yield [
-      'network.availabilityZones',
-      `'${unknown}' is not an availability zone of ${region} that EKS supports. Use ${listed(zones)}.`,
-    ];
-  }
-  if (region === 'us-west-1' && availabilityZones.length > 2) {
-    yield ['network.availabilityZones', 'us-west-1 offers each account only two zones. Name the two of this account.'];
-  }
-  if (overlap(network.cidr, cluster.serviceCidr)) {
-    yield [
-      'cluster.serviceCidr',
-      `${cluster.serviceCidr} overlaps network.cidr (${network.cidr}). Use a range outside the VPC.`,
-    ];
-  }
-  const pods = Object.values(subnetPlan(network.cidr, availabilityZones).private);
-  const open = clientCidrs.find((block) => hostCount(block) > 1 && pods.some((subnet) => overlap(block, subnet)));
-  if (open !== undefined) {
-    yield [
-      'network.clientCidrs',
-      `${open} contains addresses of pods, which could then bypass the network policy of Vault. Name other networks, or single addresses.`,
-    ];
-  }
-  if (vault.loadBalancer && clientCidrs.length === 0) {
-    yield [
-      'network.clientCidrs',
-      'is empty, so nobody could use vault.loadBalancer. Name the networks of its clients.',
-    ];
-  }
-  if (!production) return;
-  if (availabilityZones.length < 3) {
-    yield [
-      'network.availabilityZones',
-      `With ${availabilityZones.length} zones, Vault loses its quorum when one fails. Production needs 3.`,
-    ];
-  }
-  if (nat === 'single') {
-    yield [
-      'network.nat',
-      "'single' stops working with one zone. In production use 'perAz', or 'none' where traffic leaves another way.",
-    ];
-  }
-}

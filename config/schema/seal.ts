@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { shown } from '../../constructs/explain';
 import { region, roleArn } from '../../constructs/formats';
-import type { Environment } from '../environment';
-import { environmentName, type Mistake } from './formats';
+import { environmentName } from './formats';
 
 /** The KMS key that unseals Vault. */
 export const seal = z.strictObject({
@@ -22,17 +21,3 @@ export const seal = z.strictObject({
   /** Environment that this one recovers, with a replica of its key in this region. @default - none: this one has its own key */
   replicaOf: environmentName.optional(),
 });
-
-export function* sealMistakes({ region, seal }: Environment): Iterable<Mistake> {
-  const { breakGlassRoleArn, recoveryRegion, replicaOf } = seal;
-  if (replicaOf) {
-    for (const [field, value] of Object.entries({ breakGlassRoleArn, recoveryRegion })) {
-      if (value) yield [`seal.${field}`, `The key belongs to '${replicaOf}'. Set ${field} there, not here.`];
-    }
-  } else if (recoveryRegion === region) {
-    yield [
-      'seal.recoveryRegion',
-      `${region} is the environment's own region, but the replica has to survive its loss. Use another region.`,
-    ];
-  }
-}

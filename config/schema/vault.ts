@@ -1,14 +1,7 @@
-import { X509Certificate } from 'node:crypto';
-import { isIPv4 } from 'node:net';
 import { z } from 'zod';
-import { listed, shown } from '../../constructs/explain';
 import { isHost, text } from '../../constructs/formats';
-import { isWithin } from '../../constructs/network/cidr';
-import { databasePorts } from '../../constructs/vault/engines/databases/address';
-import { folders } from '../../constructs/vault-server/names';
-import type { Environment } from '../environment';
-import { type Mistake, publicCidrs } from './formats';
-import { instanceType, roomOn } from './instance-types';
+import { publicCidrs } from './formats';
+import { instanceType } from './instance-types';
 
 const hostname = text(
   /^(?=.{4,253}$)(?!.*\.(?:svc|local)$)(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z](?:[a-z0-9-]{0,61}[a-z0-9])$/,
@@ -51,59 +44,3 @@ export const database = z.strictObject({
   /** PEM of the CA that signed its certificate. @default - the CAs that Vault's image trusts */
   ca: z.string().exactOptional(),
 });
-
-export function* vaultMistakes(environment: Environment): Iterable<Mistake> {
-  const { cluster, databases, network, production, vault } = environment;
-  const { instanceType, memoryMiB, cpuMillis, auditFolder } = vault;
-  const room = roomOn(instanceType);
-  const groups = Object.values(cluster.nodeGroups);
-  if (memoryMiB > room.memoryMiB) {
-    yield [
-      'vault.memoryMiB',
-      `${memoryMiB} does not fit on ${instanceType}. Use ${room.memoryMiB} at most, or a larger type.`,
-    ];
-  } else if (
-    groups.length > 0 &&
-    !groups.some(({ instanceTypes }) => instanceTypes.every((type) => memoryMiB <= roomOn(type).memoryMiB))
-  ) {
-    yield [
-      'vault.memoryMiB',
-      `${memoryMiB} does not fit on any group of cluster.nodeGroups, where the snapshot job needs as much. Use a larger type there.`,
-    ];
-  }
-  if (cpuMillis > room.cpuMillis) {
-    yield [
-      'vault.cpuMillis',
-      `${cpuMillis} does not fit on ${instanceType}. Use ${room.cpuMillis} at most, or a larger type.`,
-    ];
-  }
-  if (production && memoryMiB < 2048) {
-    yield ['vault.memoryMiB', `${memoryMiB} is too little for production. Use at least 2048.`];
-  }
-  if (Object.values(folders).some((folder) => `${auditFolder}/`.startsWith(`${folder}/`))) {
-    yield ['vault.auditFolder', `'${auditFolder}' is not free in Vault's container. Use /vault/audit.`];
-  }
-  const ports: readonly number[] = Object.values(databasePorts);
-  for (const [name, { host, port, ca }] of Object.entries(databases)) {
-    if (isIPv4(host) && ![network.cidr, ...network.databaseCidrs].some((block) => isWithin(`${host}/32`, block))) {
-      yield [`databases.${name}.host`, `'${host}' is outside the VPC. Add its subnet to network.databaseCidrs.`];
-    }
-    if (port !== undefined && !ports.includes(port)) {
-      yield [`databases.${name}.port`, `Vault's network policy does not allow ${port}. Use ${listed(ports)}.`];
-    }
-    if (ca !== undefined && !isCertificate(ca)) {
-      yield [
-        `databases.${name}.ca`,
-        `${shown(ca)} is not a certificate in PEM format. Begin with -----BEGIN CERTIFICATE-----.`,
-      ];
-    }
-  }
-}
-
-function isCertificate(pem: string): boolean {
-  try {
-    return new X509Certificate(pem).subject !== undefined;
-  } catch {
-    return false;
-  }
-}

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
-import { type Environment, parseEnvironment as parse, readEnvironment as read } from '../../config/environment';
+import type { Environment } from '../../config/environment';
 import { readEnvironments, readProject } from '../../config/project';
+import { parseEnvironment as parse, readEnvironment as read } from '../../config/read-environment';
 import config from '../../strongroom.config';
 
 /** The example project in the root of this repository. */

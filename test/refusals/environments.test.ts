@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { z } from 'zod';
-import { fields } from '../../config/environment';
+import { fields } from '../../config/schema/environment';
 import { organizationSchema } from '../../config/schema/organization';
 import { listed, mistakesIn } from '../../constructs/explain';
 import { dr } from '../../environments/dr';

@@ -1,5 +1,5 @@
 import type { Environment } from '../environment';
-import type { Mistake } from './formats';
+import type { Mistake } from './mistake';
 
 /** Mistakes in IAM roles. Roles that write or read recovery shares may do nothing else. */
 export function* roleMistakes({ account, cluster, logins, recovery, seal }: Environment): Iterable<Mistake> {

@@ -1,0 +1,2 @@
+/** A mistake in the relation of a field to others. */
+export type Mistake = readonly [field: string, sentence: string];
