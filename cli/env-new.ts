@@ -1,13 +1,11 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Script } from 'node:vm';
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { z } from 'zod';
 import { pageOf } from '../checks/access/markdown';
 import { accessReport } from '../checks/access/report';
 import { checkStacks, findingText } from '../checks/guardrails/check';
-import type { Environment, EnvironmentInput } from '../config/environment';
+import type { Environment } from '../config/environment';
 import { type Answers, newEnvironment, proposals } from '../config/new-environment';
 import { placeholdersIn } from '../config/placeholders';
 import type { Project } from '../config/project';
@@ -18,8 +16,10 @@ import { loadProject } from '../synth/load-project';
 import { synthesize } from '../synth/synthesize';
 import { counted } from './output';
 import { ask } from './prompt';
+import { answersTo } from './questions';
+import { camelCase, environmentSource, isFreeIdentifier, withImport, withItem } from './source-text';
 
-const questions: Readonly<Record<keyof Answers, string>> = {
+export const questions: Readonly<Record<keyof Answers, string>> = {
   name: 'Name of the environment, such as qa',
   account: 'AWS account ID',
   region: 'Region',
@@ -124,27 +124,8 @@ export async function completed(
     const { name } = newEnvironment({ ...unanswered, ...proposed, ...answers }, project).environment;
     refuseName(name);
   };
-  check(given);
-  const answers: Partial<Record<keyof Answers, string>> = {
-    ...(proposed.costCentre && { costCentre: proposed.costCentre }),
-    ...given,
-  };
-  for (const field of Object.keys(questions) as (keyof Answers)[]) {
-    const proposal = proposed[field];
-    while (answers[field] === undefined) {
-      if (!question && proposal === undefined) throw new UserError(missing(field));
-      const hint = proposal === undefined ? '' : ` [${proposal}]`;
-      const answer = (await question?.(`${questions[field]}${hint}: `)) || (proposal ?? '');
-      try {
-        check({ ...answers, [field]: answer });
-        answers[field] = answer;
-      } catch (error) {
-        if (!question) throw error;
-        console.error((error as Error).message);
-      }
-    }
-  }
-  return answers as Answers;
+  const known = { ...(proposed.costCentre && { costCentre: proposed.costCentre }), ...given };
+  return (await answersTo({ questions, proposed, check, missing }, known, question)) as Answers;
 }
 
 function missing(field: keyof Answers): string {
@@ -154,20 +135,12 @@ function missing(field: keyof Answers): string {
 
 /** The environment is a file and a constant of this name. */
 function refuseName(name: string): void {
-  const isFree = !new RegExp(`\\b${name}\\b`).test(readFileSync(indexFile, 'utf8')) && !(name in globalThis);
-  if (!isFree || !isIdentifier(name)) {
+  const constant = camelCase(name);
+  if (!isFreeIdentifier(constant) || new RegExp(`\\b${constant}\\b`).test(readFileSync(indexFile, 'utf8'))) {
     throw new UserError(`name: '${name}' has another meaning in ${indexFile} or in TypeScript. Use another name.`);
   }
   const taken = [join('environments', name), join('environments', `${name}.ts`)].find((path) => existsSync(path));
   if (taken) throw new UserError(`name: '${name}' is not free, because ${taken} exists. Use another name.`);
-}
-
-function isIdentifier(name: string): boolean {
-  try {
-    return Boolean(new Script(`'use strict'; async () => { const ${name} = 0; }`));
-  } catch {
-    return false;
-  }
 }
 
 const indexFile = 'environments/index.ts';
@@ -185,41 +158,18 @@ export function filesOf(answers: Answers, project: Project): ReadonlyMap<string,
   if (findings.length > 0) throw new UserError(findings.map(findingText).join('\n'));
   const file = `environments/${name}.ts`;
   return new Map([
-    [file, formatted(file, sourceOf(input))],
+    [file, environmentSource(input)],
     [`docs/access/${name}.md`, pageOf(accessReport(name, stacks))],
-    [indexFile, formatted(indexFile, withEnvironment(readFileSync(indexFile, 'utf8'), name))],
+    [indexFile, withEnvironment(readFileSync(indexFile, 'utf8'), name)],
   ]);
-}
-
-function sourceOf(input: EnvironmentInput): string {
-  const fields = Object.entries(input).map(([field, value]) => `${field}: ${JSON.stringify(value)},`);
-  return [
-    "import type { EnvironmentInput } from 'strongroom';\n",
-    `export const ${input.name} = {`,
-    ...fields,
-    '} satisfies EnvironmentInput;\n',
-  ].join('\n');
 }
 
 /** Adds an import, in alphabetical order, and an item at the end of the list. */
 function withEnvironment(index: string, name: string): string {
-  const lines = index.split('\n');
-  const before = lines.findLastIndex((line) => {
-    const [, module] = / from '(.+)';$/.exec(line) ?? [];
-    return module !== undefined && (!module.startsWith('./') || module < `./${name}`);
-  });
-  lines.splice(before + 1, 0, `import { ${name} } from './${name}';`);
-  const listed = lines.join('\n').replace(/^(const all = \[[^\]]*?),?\s*\];$/m, `$1, ${name}];`);
-  if (listed !== lines.join('\n')) return listed;
+  const imported = withImport(index, camelCase(name), name);
+  const listed = withItem(imported, /^const all = \[/m, camelCase(name));
+  if (listed !== undefined) return listed;
   throw new UserError(`${indexFile}: there is no list 'const all = [...]'. Restore it, so that ${name} can be added.`);
-}
-
-function formatted(file: string, source: string): string {
-  const biome = require.resolve('@biomejs/biome/bin/biome');
-  return execFileSync(process.execPath, [biome, 'format', `--stdin-file-path=${file}`], {
-    input: source,
-    encoding: 'utf8',
-  });
 }
 
 /** Writes all files or none. The list of environments is the last one. */

@@ -80,6 +80,7 @@ export function proposals(existing: readonly Environment[]): Partial<Answers> {
     ...(region && { region }),
     ...(free && { cidr: free }),
     ...{ size: 'small', logins: 'sso', holders: 'ann,ben,cleo,dan,eve', alerts: 'platform-alerts' },
+    ...(existing.length > 0 && existing.every(({ logins }) => !logins.oidc) && { logins: 'iam' }),
     ...(costCentre && { costCentre }),
   };
 }
