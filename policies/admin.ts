@@ -1,5 +1,6 @@
 import type { Construct } from 'constructs';
 import type { Principal } from '../constructs/vault/principal';
+import type { MountFolders } from './mounts';
 import { principalWith } from './path-rules';
 import { readsConfiguration, readsHealth } from './reads-configuration';
 
@@ -7,8 +8,8 @@ import { readsConfiguration, readsHealth } from './reads-configuration';
  * Administers the server, without access to secrets. Settings that could give such access (policies, roles, mounts, identities, tokens
  * for others) change only with a reviewed pull request, or with {@link breakGlass}.
  */
-export function admin(scope: Construct): Principal {
-  return principalWith(scope, 'admin', readsHealth, readsConfiguration, {
+export function admin(scope: Construct, folders: MountFolders): Principal {
+  return principalWith(scope, 'admin', readsHealth, readsConfiguration(folders), {
     'sys/leases': ['read', 'sudo'],
     'sys/leases/count': ['read'],
     'sys/leases/lookup': ['update'],

@@ -1,7 +1,7 @@
 import type { Construct } from 'constructs';
 import type { Principal } from '../constructs/vault/principal';
-import { inAuthMethods, inEngines } from './mounts';
-import { principalWith } from './path-rules';
+import { inAuthMethods, inEngines, type MountFolders } from './mounts';
+import { type PathRules, principalWith } from './path-rules';
 import { readsConfiguration, readsMetadata } from './reads-configuration';
 import { runsTerraform } from './runs-terraform';
 
@@ -13,13 +13,19 @@ import { runsTerraform } from './runs-terraform';
  *
  * It could give itself any access, because it can write policies. So it only applies reviewed changes.
  */
-export function ciApply(scope: Construct): Principal {
-  const principal = principalWith(scope, 'ci-apply', readsConfiguration, readsMetadata, WRITES);
+export function ciApply(scope: Construct, folders: MountFolders): Principal {
+  const principal = principalWith(
+    scope,
+    'ci-apply',
+    readsConfiguration(folders),
+    readsMetadata(folders),
+    writes(folders),
+  );
   runsTerraform(principal);
   return principal;
 }
 
-const WRITES = {
+const writes = (folders: MountFolders): PathRules => ({
   'sys/mounts/*': ['update'],
   'sys/mounts/auth/*': ['update'],
   'sys/auth/*': ['update'],
@@ -39,13 +45,13 @@ const WRITES = {
   'identity/entity/id/*': ['update', 'delete'],
   'identity/entity-alias': ['update'],
   'identity/entity-alias/id/*': ['update', 'delete'],
-  ...inAuthMethods({
+  ...inAuthMethods(folders, {
     config: ['create', 'update'],
     'config/+': ['create', 'update'],
     'role/+': ['create', 'update', 'delete'],
     'map/teams/+': ['create', 'update', 'delete'],
   }),
-  ...inEngines({
+  ...inEngines(folders, {
     config: ['create', 'update'],
     'config/+': ['create', 'update'],
     'metadata/*': ['create', 'update'],
@@ -61,4 +67,4 @@ const WRITES = {
     'intermediate/set-signed': ['update'],
     'issuer/+': ['update'],
   }),
-} as const;
+});

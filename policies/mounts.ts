@@ -1,19 +1,23 @@
 import type { PathRules } from './path-rules';
 
-/** Folders that contain mounts, for example `smart-dairy/kv`. All other mounts have one segment. */
-const FOLDERS = ['smart-dairy'];
+/** Folders that contain mounts: `shop` for `shop/kv`, and `a/b` for `a/b/c`. A mount with one segment needs none. */
+export interface MountFolders {
+  readonly engines: readonly string[];
+  /** Without `auth/`. */
+  readonly authMethods: readonly string[];
+}
 
 /**
  * Returns rules for endpoints of every secrets engine, also of future ones. The `+` for a mount must be followed by a fixed word of the
  * engine. With a second `+`, as in `+/+/config`, the rule would match the secret `config` of every KV engine.
  */
-export function inEngines(endpoints: PathRules): PathRules {
-  return below(['+', ...FOLDERS.map((folder) => `${folder}/+`)], endpoints);
+export function inEngines({ engines }: MountFolders, endpoints: PathRules): PathRules {
+  return below(['+', ...engines.map((folder) => `${folder}/+`)], endpoints);
 }
 
 /** Returns rules for endpoints of every auth method. */
-export function inAuthMethods(endpoints: PathRules): PathRules {
-  return below(['auth/+', ...FOLDERS.map((folder) => `auth/${folder}/+`)], endpoints);
+export function inAuthMethods({ authMethods }: MountFolders, endpoints: PathRules): PathRules {
+  return below(['auth/+', ...authMethods.map((folder) => `auth/${folder}/+`)], endpoints);
 }
 
 function below(mounts: readonly string[], endpoints: PathRules): PathRules {

@@ -1,4 +1,4 @@
-import { inAuthMethods, inEngines } from './mounts';
+import { inAuthMethods, inEngines, type MountFolders } from './mounts';
 import type { PathRules } from './path-rules';
 
 /** Reads the health of Vault. */
@@ -11,10 +11,11 @@ export const readsHealth: PathRules = {
 };
 
 /** Reads names, owners, ages and labels of secrets, but no values. */
-export const readsMetadata: PathRules = inEngines({ 'metadata/*': ['read', 'list'] });
+export const readsMetadata = (folders: MountFolders): PathRules =>
+  inEngines(folders, { 'metadata/*': ['read', 'list'] });
 
 /** Reads who can log in, and with which permissions. */
-export const readsAccess: PathRules = {
+export const readsAccess = (folders: MountFolders): PathRules => ({
   'sys/policies/acl': ['read', 'list'],
   'sys/policies/acl/*': ['read', 'list'],
   'sys/auth': ['read'],
@@ -31,15 +32,15 @@ export const readsAccess: PathRules = {
   'identity/group/name/*': ['read'],
   'identity/entity/name': ['list'],
   'identity/entity/name/*': ['read'],
-  ...inAuthMethods({
+  ...inAuthMethods(folders, {
     ...each('config', 'role', 'map/teams', 'map/users'),
     'role/+/role-id': ['read'],
   }),
-};
+});
 
 /** Reads everything that this program configures. Engines do not return the secrets in their configuration. */
-export const readsConfiguration: PathRules = {
-  ...readsAccess,
+export const readsConfiguration = (folders: MountFolders): PathRules => ({
+  ...readsAccess(folders),
   'sys/mounts': ['read'],
   'sys/mounts/*': ['read'],
   'sys/mounts/auth/*': ['read', 'sudo'],
@@ -51,8 +52,8 @@ export const readsConfiguration: PathRules = {
   'sys/storage/raft/configuration': ['read'],
   'sys/storage/raft/autopilot/configuration': ['read'],
   'sys/config/*': ['read', 'list', 'sudo'],
-  ...inEngines(each('config', 'roles', 'static-roles', 'keys', 'issuers', 'issuer', 'cert', 'key')),
-};
+  ...inEngines(folders, each('config', 'roles', 'static-roles', 'keys', 'issuers', 'issuer', 'cert', 'key')),
+});
 
 /** Reads collections and their items, but nothing below: `issuer/+/issue` and `role/+/secret-id` return secrets. */
 function each(...collections: readonly string[]): PathRules {

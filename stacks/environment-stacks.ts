@@ -15,6 +15,7 @@ import { needsOfDeliveries } from './deliveries';
 import { extensionOf } from './extension';
 import { GitopsStack } from './gitops-stack';
 import { MonitoringStack } from './monitoring-stack';
+import { exposedMounts, foldersOf, mountsIn } from './mounts';
 import { autoscaledGroups } from './names';
 import { platformNamespaces } from './namespaces';
 import { NetworkStack } from './network-stack';
@@ -69,11 +70,18 @@ export function addStacks(
   }
   const { enforcement } = environment.admission;
   if (enforcement !== 'off') new AdmissionStack(app, environment, enforcement).addDependency(platform);
-  const vault = new VaultStack(app, environment, operators.includes(vaultSecretsOperator.namespace));
+  const mounts = mountsIn(ofTenants);
+  const folders = foldersOf(mounts);
+  const delivers = operators.includes(vaultSecretsOperator.namespace);
+  const vault = new VaultStack(app, environment, { delivers, folders });
   vault.addDependency(vaultServer);
   for (const stack of tenantStacks) stack.addDependency(vault);
   vault.node.addValidation({
-    validate: () => [...namesTakenTwice([vault, ...tenantStacks]), ...misplacedObjects(environment, ofTenants)],
+    validate: () => [
+      ...namesTakenTwice([vault, ...tenantStacks]),
+      ...misplacedObjects(environment, ofTenants),
+      ...exposedMounts(mounts, folders),
+    ],
   });
   const { backup, compliance, runtimeSecurity } = environment;
   if (backup || compliance || runtimeSecurity || autoscaledGroups(environment).length > 0) {

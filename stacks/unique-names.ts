@@ -1,22 +1,17 @@
 import { ApproleAuthBackendRole } from '@cdktf/provider-vault/lib/approle-auth-backend-role';
-import { AuthBackend } from '@cdktf/provider-vault/lib/auth-backend';
 import { AwsAuthBackendRole } from '@cdktf/provider-vault/lib/aws-auth-backend-role';
-import { AwsSecretBackend } from '@cdktf/provider-vault/lib/aws-secret-backend';
-import { AzureSecretBackend } from '@cdktf/provider-vault/lib/azure-secret-backend';
-import { GithubAuthBackend } from '@cdktf/provider-vault/lib/github-auth-backend';
 import { GithubTeam } from '@cdktf/provider-vault/lib/github-team';
 import { IdentityEntity } from '@cdktf/provider-vault/lib/identity-entity';
 import { IdentityGroup } from '@cdktf/provider-vault/lib/identity-group';
-import { JwtAuthBackend } from '@cdktf/provider-vault/lib/jwt-auth-backend';
 import { JwtAuthBackendRole } from '@cdktf/provider-vault/lib/jwt-auth-backend-role';
 import { KubernetesAuthBackendRole } from '@cdktf/provider-vault/lib/kubernetes-auth-backend-role';
-import { Mount } from '@cdktf/provider-vault/lib/mount';
 import { PasswordPolicy } from '@cdktf/provider-vault/lib/password-policy';
 import { Policy } from '@cdktf/provider-vault/lib/policy';
 import type { TerraformStack } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import { Delivery } from '../constructs/delivery/delivery';
 import { Workload } from '../constructs/vault/workload';
+import { mountsIn } from './mounts';
 
 /**
  * Finds objects of Vault that two constructs would create under the same name, and mounts inside other mounts.
@@ -69,6 +64,8 @@ function mountsAbove(name: string): readonly string[] {
 }
 
 function nameInVault(node: IConstruct): string | undefined {
+  const [mount] = mountsIn([node]);
+  if (mount) return `${mount.isAuthMethod ? 'auth method' : 'mount'} '${mount.path}'`;
   for (const kind of kinds) {
     const name = kind(node);
     if (name) return name;
@@ -89,12 +86,6 @@ const kinds = [
   ),
   named(Policy, ({ nameInput }) => `policy '${nameInput}'`),
   named(PasswordPolicy, ({ nameInput }) => `password policy '${nameInput}'`),
-  named(Mount, ({ pathInput }) => `mount '${pathInput}'`),
-  named(AwsSecretBackend, ({ pathInput }) => `mount '${pathInput}'`),
-  named(AzureSecretBackend, ({ pathInput }) => `mount '${pathInput}'`),
-  named(AuthBackend, ({ pathInput }) => `auth method '${pathInput}'`),
-  named(JwtAuthBackend, ({ pathInput }) => `auth method '${pathInput}'`),
-  named(GithubAuthBackend, ({ pathInput }) => `auth method '${pathInput}'`),
   named(KubernetesAuthBackendRole, ({ roleNameInput, backendInput }) => `role '${roleNameInput}' of '${backendInput}'`),
   named(ApproleAuthBackendRole, ({ roleNameInput, backendInput }) => `role '${roleNameInput}' of '${backendInput}'`),
   named(JwtAuthBackendRole, ({ roleNameInput, backendInput }) => `role '${roleNameInput}' of '${backendInput}'`),

@@ -22,6 +22,7 @@ import { breakGlass } from '../policies/break-glass';
 import { ciApply } from '../policies/ci-apply';
 import { ciPlan } from '../policies/ci-plan';
 import { compliance } from '../policies/compliance';
+import type { MountFolders } from '../policies/mounts';
 import { people, type RoleHolder } from '../policies/names';
 import { principalOf } from '../policies/people';
 import { snapshot } from '../policies/snapshot';
@@ -30,10 +31,16 @@ import { EnvironmentStack } from './environment-stack';
 import { nameOf } from './names';
 import { vaultProvider } from './vault-provider';
 
+interface VaultStackProps {
+  /** Whether a tenant has secrets that the Vault Secrets Operator delivers. */
+  readonly delivers: boolean;
+  /** Folders with mounts of tenants. The policies of CI and people cover the mounts in them. */
+  readonly folders: MountFolders;
+}
+
 /** Vault's configuration outside tenants. Audit devices come first, so that everything after them is recorded. */
 export class VaultStack extends EnvironmentStack {
-  /** @param delivers Whether a tenant has secrets that the Vault Secrets Operator delivers. */
-  constructor(scope: Construct, environment: Environment, delivers = false) {
+  constructor(scope: Construct, environment: Environment, { delivers, folders }: VaultStackProps) {
     super(scope, environment, 'vault');
     vaultProvider(this, environment);
     const audit = new AuditDevices(this, 'audit', { folder: environment.vault.auditFolder });
@@ -42,7 +49,7 @@ export class VaultStack extends EnvironmentStack {
     new RaftAutopilot(this, 'autopilot', { nodes: environment.vault.nodes });
     new UiHeaders(this, 'ui-headers');
     const kubernetes = new KubernetesAuth(this, 'kubernetes');
-    for (const job of [snapshot(this), ...(environment.compliance ? [compliance(this)] : [])]) {
+    for (const job of [snapshot(this), ...(environment.compliance ? [compliance(this, folders)] : [])]) {
       new KubernetesLogin(job, {
         auth: kubernetes,
         namespaces: ['vault'],
@@ -52,7 +59,7 @@ export class VaultStack extends EnvironmentStack {
       });
     }
     if (delivers) new OperatorCache(this, 'operator-cache', kubernetes);
-    const methods = [kubernetes, ...this.addLogins(environment)];
+    const methods = [kubernetes, ...this.addLogins(environment, folders)];
     const limits = new RateLimits(this, 'rate-limits', { logins: methods.map(loginPath) });
     limits.node.addDependency(...methods);
 
@@ -60,7 +67,7 @@ export class VaultStack extends EnvironmentStack {
   }
 
   /** Logins of people, CI and break-glass. */
-  private addLogins(environment: Environment): readonly AuthMethod[] {
+  private addLogins(environment: Environment, folders: MountFolders): readonly AuthMethod[] {
     const { logins, issuers, region, vault } = environment;
     const name = nameOf(environment);
     const host = vault.loadBalancer?.hostname;
@@ -78,7 +85,7 @@ export class VaultStack extends EnvironmentStack {
     };
 
     for (const person of people) {
-      const principal = principalOf[person](this);
+      const principal = principalOf[person](this, folders);
       const byAws = byRole(person, principal);
       const group = logins.oidc?.groups[person];
       new PersonaGroup(principal, {
@@ -91,7 +98,7 @@ export class VaultStack extends EnvironmentStack {
     // Terraform does not renew its token, so the token has to outlast the run.
     const plan = { token: { ttl: Duration.minutes(15), maxTtl: Duration.minutes(15) }, defaultPolicy: false };
     const apply = { token: { ttl: Duration.hours(1), maxTtl: Duration.hours(1) }, defaultPolicy: false };
-    const [ciPlanner, ciApplier] = [ciPlan(this), ciApply(this)];
+    const [ciPlanner, ciApplier] = [ciPlan(this, folders), ciApply(this, folders)];
     byRole('ci-plan', ciPlanner, plan);
     byRole('ci-apply', ciApplier, apply);
     if (github && logins.github) {

@@ -7,13 +7,15 @@ import type { Principal } from '../../constructs/vault/principal';
 import { breakGlass } from '../../policies/break-glass';
 import { ciApply } from '../../policies/ci-apply';
 import { ciPlan } from '../../policies/ci-plan';
+import type { MountFolders } from '../../policies/mounts';
 import { people } from '../../policies/names';
 import { principalOf } from '../../policies/people';
 import { snapshot } from '../../policies/snapshot';
 import { granted, type RequestName } from './requests';
 
-type Maker = (scope: Construct) => Principal;
-const made = (make: Maker) => make(new TerraformStack(Testing.app({ outdir: tmpdir() }), 'stack'));
+type Maker = (scope: Construct, folders: MountFolders) => Principal;
+const folders = { engines: ['smart-dairy'], authMethods: ['smart-dairy'] };
+const made = (make: Maker) => make(new TerraformStack(Testing.app({ outdir: tmpdir() }), 'stack'), folders);
 const policyOf = ({ policyName, grants }: Principal) => ({ name: policyName, rules: grants.map(({ rule }) => rule) });
 
 const health = ['see health', 'see metrics'] as const;

@@ -132,7 +132,7 @@ function configured(stack: SynthesizedStack): string[] {
 const ofTenants = stacks.filter(({ part }) => part.startsWith('tenant-'));
 
 test.each(ofTenants.map((stack) => [stack.name, stack] as const))(
-  'CI can plan and apply %s, wherever its engines are (policies/mounts.ts lists folders)',
+  'CI can plan and apply %s, wherever its engines are',
   (_, stack) => {
     const paths = configured(stack);
     expect(paths.length).toBeGreaterThan(0);
