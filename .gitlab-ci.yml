@@ -1,4 +1,5 @@
-# The pipeline of .github/workflows for GitLab. Runners have the IAM roles of the jobs: see docs/pipelines.md.
+# Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
+# Checks, plans and applies all environments. Runners have the IAM roles of the jobs: see docs/pipelines.md of Strongroom.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
@@ -21,14 +22,14 @@ test:
   rules: &changes
     - if: $CI_PIPELINE_SOURCE != "schedule"
   script:
-    - npm test
+    - npx strongroom check
 
 scan:
   stage: check
   rules: *changes
   script:
     - GOBIN=/usr/local/bin GOEXPERIMENT=jsonv2 go install github.com/aquasecurity/trivy/cmd/trivy@v0.74.0
-    - npm start
+    - npx strongroom synth
     - npx strongroom scan
 
 # Runs the code of merge requests, so its runners can read only.
@@ -43,7 +44,7 @@ plan:
   tags: [strongroom-plan-$ENVIRONMENT]
   parallel: &environments
     matrix:
-      - ENVIRONMENT: [dev, staging, prod, dr]
+      - ENVIRONMENT: ['dev', 'staging', 'prod', 'dr']
   script:
     - mkdir reviews
     - base=$CI_MERGE_REQUEST_DIFF_BASE_SHA

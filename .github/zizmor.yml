@@ -1,3 +1,4 @@
+# Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
 rules:
   # AWS and Vault trust plan.yml on `main` only, so a pull request calls it by that name.
   unpinned-uses:

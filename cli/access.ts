@@ -1,15 +1,17 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { htmlPage } from '../checks/access/html';
-import { changesSinceCommitted, writePages } from '../checks/access/markdown';
 import { Reaches } from '../checks/access/page/reaches';
 import { pathsIn, possibleReaders, usersOf } from '../checks/access/readers';
 import { type AccessReport, accessReport } from '../checks/access/report';
 import { suggestion } from '../constructs/suggestion';
 import { UserError } from '../constructs/user-error';
 import { stacksAt } from '../synth/base-branch';
-import { inProject } from '../synth/load-project';
+import { inProject, loadProject } from '../synth/load-project';
 import { synthesize } from '../synth/synthesize';
+import type { SynthesizedStack } from '../synth/synthesized-stack';
+import { accessChanges, accessPages } from './generated/from-stacks';
+import { staleFiles, writeFiles } from './generated/stale-files';
 import { colour, counted, paragraph, table } from './output';
 
 interface AccessOptions {
@@ -35,6 +37,10 @@ export function access({ env, json, write, check, path, html, base }: AccessOpti
     throw new UserError('--path cannot be used with --write or --check, which compare all paths. Leave it out.');
   }
   const { environments, stacks } = synthesize(env !== undefined ? { environment: env } : {});
+  if (write || check) {
+    comparePages(stacks, { write, json });
+    return;
+  }
   const reports = environments
     .filter(({ name }) => env === undefined || name === env)
     .map((one) =>
@@ -51,12 +57,17 @@ export function access({ env, json, write, check, path, html, base }: AccessOpti
     showReaders(path, reports, json);
     return;
   }
-  if (!check && !write) {
-    console.log(json ? JSON.stringify(reports, null, 2) : reports.map(overview).join('\n\n'));
-    return;
-  }
-  const changes = changesSinceCommitted(reports);
-  if (write) writePages(reports);
+  console.log(json ? JSON.stringify(reports, null, 2) : reports.map(overview).join('\n\n'));
+}
+
+function comparePages(
+  stacks: readonly SynthesizedStack[],
+  { write, json }: Record<'write' | 'json', boolean | undefined>,
+): void {
+  const project = loadProject();
+  const stale = staleFiles(project.root, new Map(accessPages.files(project, stacks)), [accessPages]);
+  const changes = accessChanges(stale);
+  if (write) writeFiles(project.root, stale);
   else if (changes.length > 0) process.exitCode = 1;
   if (json) console.log(JSON.stringify(changes, null, 2));
   else if (changes.length === 0) console.log(colour.green('Nothing changed.'));

@@ -1,5 +1,5 @@
 import { checkStacks, findingText } from '../checks/guardrails/check';
-import { holdsData } from '../checks/guardrails/rules/data-survives';
+import { protectedTypes } from '../checks/guardrails/rules/data-survives';
 import type { Environment } from '../config/environment';
 import { suggestion } from '../constructs/suggestion';
 import { UserError } from '../constructs/user-error';
@@ -135,9 +135,6 @@ async function applyReviewed(
     );
   });
 }
-
-/** Types of resources that only a named approval can delete or replace. */
-const protectedTypes = [...holdsData, 'aws_kms_key', 'aws_kms_replica_key'];
 
 /** @throws UserError if a plan deletes or replaces a resource that holds data, and nobody has approved it by its construct path. */
 function refuseLosses(stack: SynthesizedStack, plan: Plan, approved: readonly string[] = []): void {

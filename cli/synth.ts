@@ -1,17 +1,15 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type AccessSummary, accessSummary } from '../checks/access/report';
 import { type CheckResult, checkStacks, findingText, type PlacedFinding, waiversOf } from '../checks/guardrails/check';
-import { checkovConfig } from '../checks/guardrails/waivers';
 import type { Environment } from '../config/environment';
 import { placeholdersIn } from '../config/placeholders';
 import { supportWarning } from '../config/versions';
 import type { Waiver } from '../config/waiver';
-import { inProject, loadProject } from '../synth/load-project';
-import { manifestsOf, writeManifests } from '../synth/manifests';
+import { loadProject } from '../synth/load-project';
 import { environmentNamed, synthesize } from '../synth/synthesize';
 import type { Synthesis } from '../synth/synthesize-app';
 import { waves } from '../synth/waves';
+import { writeSynthesizedFiles } from './generated-files';
 import { monthlyCost } from './monthly-cost';
 import { colour, counted, paragraph, table } from './output';
 import { type PodRequests, podRequests } from './pod-requests';
@@ -31,9 +29,8 @@ export function synth({ env, json }: SynthOptions): void {
   const result = checkStacks(synthesis.stacks);
   const accepted = result.findings.length === 0;
   if (accepted) {
+    writeSynthesizedFiles(loadProject(), synthesis.stacks);
     write();
-    writeCheckovConfig();
-    writeManifests(manifestsOf(environments, synthesis.stacks));
   } else process.exitCode = 2;
 
   const reports = wanted.map((environment) => reportOf(environment, synthesis, result));
@@ -175,10 +172,4 @@ function totalOf(reports: readonly EnvironmentReport[], findings: readonly Place
     counted(resources, 'resource'),
   ];
   return [...findings.map(findingText), [...size, verdict].join(', ')].join('\n');
-}
-
-/** Checkov reads the same waivers as the guardrails, from a committed file. */
-function writeCheckovConfig(): void {
-  const [file, text] = [inProject('.checkov.yaml'), checkovConfig(waiversOf(loadProject()))];
-  if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
 }

@@ -1,5 +1,3 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { dump } from 'js-yaml';
 import type { Environment } from '../config/environment';
 import { argoCd, syncPolicy, thisCluster } from '../constructs/platform/argo-cd';
@@ -10,7 +8,7 @@ import { type ArgoObjects, argoApplications } from './custom-resources';
 import type { SynthesizedStack } from './synthesized-stack';
 
 /** First line of every file. */
-const header = '# Written by `npm start`. Change the tenant instead.\n';
+export const manifestHeader = '# Written by `npm start`. Change the tenant instead.\n';
 
 /** Argo CD applies in this order, and waits until all objects of a wave are healthy. Objects of other kinds are in wave 0. */
 const waves: Readonly<Record<string, number>> = { ServiceAccount: -2, SecretStore: -2, ExternalSecret: -1 };
@@ -33,10 +31,10 @@ export function manifestsOf(
       if (files[`${folder}.yaml`]) {
         throw new UserError(`${environment} has two applications '${one.argoApplication}'. Rename one of them.`);
       }
-      files[`${folder}.yaml`] = header + textOf(applicationOf(one, gitops.repository, folder));
+      files[`${folder}.yaml`] = manifestHeader + textOf(applicationOf(one, gitops.repository, folder));
       for (const object of one.resources) {
         const file = `${folder}/${object.kind.toLowerCase()}.yaml`;
-        files[file] = `${files[file] ? `${files[file]}---\n` : header}${textOf(inWave(object))}`;
+        files[file] = `${files[file] ? `${files[file]}---\n` : manifestHeader}${textOf(inWave(object))}`;
       }
     }
   }
@@ -72,27 +70,4 @@ function withoutEmpty(key: unknown, value: unknown): unknown {
     ? value.length === 0
     : key === 'annotations' && Object.keys(value as object).length === 0;
   return empty ? undefined : value;
-}
-
-/** Returns the files that are not as the program writes them, also those that should not exist. */
-export function outdatedManifests(files: Readonly<Record<string, string>>, folder = 'manifests'): readonly string[] {
-  const existing = existsSync(folder)
-    ? readdirSync(folder, { recursive: true, withFileTypes: true })
-        .filter((entry) => entry.isFile())
-        .map(({ parentPath, name }) => join(parentPath, name))
-    : [];
-  return [...new Set([...Object.keys(files), ...existing])].filter(
-    (file) => !existing.includes(file) || readFileSync(file, 'utf8') !== files[file],
-  );
-}
-
-/** Writes the files that changed, and deletes those that an earlier run has written and nothing needs. Other files stay. */
-export function writeManifests(files: Readonly<Record<string, string>>): void {
-  for (const file of outdatedManifests(files)) {
-    const text = files[file];
-    if (text !== undefined) {
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, text);
-    } else if (readFileSync(file, 'utf8').startsWith(header)) rmSync(file);
-  }
 }

@@ -1,3 +1,4 @@
+# Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
 # Applies what was merged: first the plans of all environments, then one environment after the other.
 name: apply
 

@@ -1,3 +1,4 @@
+# Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
 # What every commit must pass. The jobs have no access to a cloud, to Vault or to secrets.
 name: check
 
@@ -17,7 +18,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: npm test
+      - run: npx strongroom check
 
   scan:
     runs-on: ubuntu-24.04
@@ -31,5 +32,5 @@ jobs:
       - uses: ./.github/actions/setup
       # Go compares the source with its public checksum database. Releases of Trivy have been replaced by malicious ones.
       - run: GOBIN="$HOME/.local/bin" GOEXPERIMENT=jsonv2 go install github.com/aquasecurity/trivy/cmd/trivy@v0.74.0
-      - run: npm start
+      - run: npx strongroom synth
       - run: npx strongroom scan

@@ -1,3 +1,4 @@
+# Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
 # Finds out every night what differs from `main`, and keeps one issue about it.
 name: drift
 

@@ -1,3 +1,4 @@
+# Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
 # Plans every environment with its read-only role. The reviews contain no values of the plans.
 name: plan
 

@@ -1,29 +1,30 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { inProject } from '../../synth/load-project';
 import type { Copy } from './copies';
 import type { Login } from './logins';
 import type { AccessReport, PrincipalReport } from './report';
 
-const committed = () => inProject('docs/access');
+/** The sentence by which a page is known to be generated. */
+export const pageMark = '`npx strongroom access --write` writes this page.';
 
-/** Writes a page for each environment, and deletes the pages of environments that no longer exist. */
-export function writePages(reports: readonly AccessReport[], folder = committed()): void {
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  for (const report of reports) writeFileSync(join(folder, `${report.environment}.md`), pageOf(report));
-}
-
-/** Differences between the committed pages and these reports of all environments, one sentence each. */
-export function changesSinceCommitted(reports: readonly AccessReport[], folder = committed()): readonly string[] {
-  const pages = new Map(reports.map((report) => [`${report.environment}.md`, pageOf(report)]));
-  const files = existsSync(folder) ? readdirSync(folder) : [];
-  const old = files.filter((file) => !pages.has(file));
-  const changes = [...pages].flatMap(([file, page]) => {
-    const before = files.includes(file) ? readFileSync(join(folder, file), 'utf8') : '';
-    return changesBetween(before, page, file.replace(/\.md$/, ''));
-  });
-  return [...old.map((file) => `docs/access/${file}: there is no such environment.`), ...once(changes)];
+/**
+ * Describes how pages have changed, one sentence each.
+ *
+ * @param pages A page that does not exist is undefined.
+ */
+export function changesOfPages(
+  pages: readonly {
+    readonly environment: string;
+    readonly before?: string | undefined;
+    readonly now?: string | undefined;
+  }[],
+): readonly string[] {
+  const old = pages.filter(({ now }) => now === undefined);
+  const changes = pages.flatMap(({ environment, before = '', now }) =>
+    now === undefined ? [] : changesBetween(before, now, environment),
+  );
+  return [
+    ...old.map(({ environment }) => `docs/access/${environment}.md: there is no such environment.`),
+    ...once(changes),
+  ];
 }
 
 /** Merges the sentences that differ only in the environment, then those that differ only in the principal. */
@@ -116,7 +117,7 @@ export function pageOf({ environment, iamRoles, principals, rules, copies, unrea
   const escalating = principals.filter(({ escalations }) => escalations.length > 0);
   const lines = [
     ...[`# Access inside Vault: ${environment}`, ''],
-    'Computed from the policies and logins of all stacks. `npx strongroom access --write` writes this page.',
+    `Computed from the policies and logins of all stacks. ${pageMark}`,
     `${principals.length} principals, ${rules} rules; ${escalating.length} can escalate privileges.`,
     ...(iamRoles.length > 0 ? ['', '## Who has access through AWS', '', throughAws, '', '### IAM roles', ''] : []),
     ...iamRoles.map(({ arn, access }) => `- ${code(arn)}: ${access.join(', ')}`),

@@ -31,7 +31,7 @@ const schema = z.strictObject({
  *
  * Without this key, all data of Vault is lost, because recovery shares cannot unseal Vault. Terraform refuses to replace the key, and KMS
  * waits 30 days before it deletes it. Terraform would still delete a key that is removed from the program, or gets another logical ID.
- * test/stacks/logical-ids.test.ts prevents this.
+ * `strongroom check` prevents this.
  *
  * @see https://developer.hashicorp.com/vault/docs/concepts/seal#recovery-key
  */

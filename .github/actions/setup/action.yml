@@ -1,3 +1,4 @@
+# Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
 name: setup
 description: Installs Terraform and the packages of this repository, without running install scripts
 runs:

@@ -5,7 +5,7 @@ import type { Guardrail } from '../guardrail';
  * Types of resources whose deletion also deletes data. A namespace contains the volumes of Vault, a mount its secrets, and an auth method its
  * logins. Without a key, encrypted data is lost. A VPC or a cluster contains all of them.
  */
-export const holdsData = [
+const holdsData = [
   'aws_cloudwatch_log_group',
   'aws_eks_cluster',
   'aws_s3_bucket',
@@ -22,6 +22,9 @@ export const holdsData = [
   'vault_pki_secret_backend_root_cert',
   'vault_transit_secret_backend_key',
 ];
+
+/** Types of resources that only a named approval can delete or replace. */
+export const protectedTypes: readonly string[] = [...holdsData, 'aws_kms_key', 'aws_kms_replica_key'];
 
 export const dataSurvives: Guardrail = {
   id: 'SR-DATA-01',

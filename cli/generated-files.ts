@@ -1,0 +1,73 @@
+import { lossesSince } from '../checks/addresses';
+import { checkStacks } from '../checks/guardrails/check';
+import type { Project } from '../config/project';
+import { UserError } from '../constructs/user-error';
+import { synthesize } from '../synth/synthesize';
+import type { SynthesizedStack } from '../synth/synthesized-stack';
+import { addressRecord, recordedAddresses } from './generated/address-record';
+import { alertPages } from './generated/alert-pages';
+import type { FileKind } from './generated/file-kind';
+import { accessPages, checkovWaivers, manifests } from './generated/from-stacks';
+import { pipelines, terraformConfiguration } from './generated/pipelines';
+import { type StaleFile, staleFiles, writeFiles } from './generated/stale-files';
+
+/** Texts by their paths, relative to the root of the project. */
+export type GeneratedFiles = ReadonlyMap<string, string>;
+
+const kinds = [manifests, checkovWaivers, accessPages, addressRecord, pipelines, terraformConfiguration, alertPages];
+
+/**
+ * Returns all files that commands write and a project commits. It neither reads nor writes the project's folder.
+ *
+ * @param stacks Of all environments.
+ */
+export function generatedFiles(project: Project, stacks: readonly SynthesizedStack[]): GeneratedFiles {
+  return filesOf(kinds, project, stacks);
+}
+
+/** Returns the generated files below `root` that are missing, different, or no longer needed. */
+export function staleGeneratedFiles(root: string, files: GeneratedFiles): readonly StaleFile[] {
+  return staleFiles(root, files, kinds);
+}
+
+/**
+ * Brings the generated files below `root` up to date, and returns the paths that it has written or deleted. It replaces the record of
+ * addresses without comparing it. For an existing project, use {@link refreshGeneratedFiles}.
+ *
+ * @throws UserError if a file of the user is in the way. Nothing is written then.
+ */
+export function writeGeneratedFiles(root: string, files: GeneratedFiles): readonly string[] {
+  const stale = staleGeneratedFiles(root, files);
+  writeFiles(root, stale);
+  return stale.map(({ path }) => path);
+}
+
+/**
+ * Synthesizes a project, brings its generated files up to date, and returns the paths that it has written or deleted.
+ *
+ * @throws UserError if a guardrail has a finding, a resource would lose its address, or a file of the user is in the way. Nothing is
+ *   written then.
+ */
+export function refreshGeneratedFiles(project: Project): readonly string[] {
+  const { stacks } = synthesize({ project });
+  const reason =
+    (checkStacks(stacks, project).findings.length > 0 && 'a guardrail has a finding') ||
+    (lossesSince(recordedAddresses(project.root), stacks).length > 0 && 'a resource with data would lose its address');
+  if (reason)
+    throw new UserError(`The generated files were not updated, because ${reason}. Run npx strongroom check --write.`);
+  return writeGeneratedFiles(project.root, generatedFiles(project, stacks));
+}
+
+/**
+ * Writes the files that belong to every synthesis: `manifests/` and `.checkov.yaml`.
+ *
+ * @throws UserError if a file of the user is in the way. Nothing is written then.
+ */
+export function writeSynthesizedFiles(project: Project, stacks: readonly SynthesizedStack[]): void {
+  const some = [manifests, checkovWaivers];
+  writeFiles(project.root, staleFiles(project.root, filesOf(some, project, stacks), some));
+}
+
+function filesOf(some: readonly FileKind[], project: Project, stacks: readonly SynthesizedStack[]): GeneratedFiles {
+  return new Map(some.flatMap((kind) => kind.files(project, stacks)));
+}

@@ -1,0 +1,55 @@
+name: pull request
+
+on:
+  pull_request:
+
+# A new commit replaces the plans of the one before.
+concurrency:
+  group: pull-request-${{ github.event.pull_request.number }}
+  cancel-in-progress: true
+
+permissions: {}
+
+jobs:
+  check:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/check.yml
+#if deploys
+
+  # AWS and Vault trust this workflow on `main` only, so a pull request cannot change what uses the login.
+  plan:
+    # GitHub gives pull requests of forks no identity.
+    if: github.event.pull_request.head.repo.full_name == github.repository
+    permissions:
+      contents: read
+      id-token: write
+    uses: __PLAN_WORKFLOW__
+
+  comment:
+    needs: plan
+    if: ${{ !cancelled() && needs.plan.result != 'skipped' }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      pull-requests: write
+    steps:
+      # The reviewed program writes the comment, not that of the pull request.
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }}
+      - uses: ./.github/actions/setup
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          path: reviews
+          merge-multiple: true
+      - run: npx strongroom ci comment reviews
+        env:
+          GITHUB_TOKEN: ${{ github.token }}
+#end
+#if checksOnly
+
+# To get the workflows that plan and apply, set `github` of the organization, and add an environment that is not disposable.
+#end
