@@ -1,4 +1,4 @@
-import { Command, CommanderError } from 'commander';
+import { Argument, Command, CommanderError } from 'commander';
 import { libraryVersion } from '../config/library';
 import { UserError } from '../constructs/user-error';
 import { runProgram } from '../synth/run-program';
@@ -246,9 +246,19 @@ export function commandLine(): Command {
     .action(async (name, options) => (await import('./verify/verify')).verify(name, options));
 
   command(program, 'up', 'deploy an environment into a region of AWS on this machine, and open a shell there', 'up')
-    .argument('[environment]', 'name of the environment', 'local')
+    .addArgument(new Argument('[environment]', 'a disposable environment').default('local', 'local, or the only one'))
     .argument('[command...]', 'command to run instead of a shell, after --')
-    .action(async (name, rest) => (await import('../region/up')).up(name, rest));
+    .action(async (_name, rest, _options, { args }) => (await import('../region/up')).up(args[0], rest));
+  command(
+    program,
+    'down',
+    'stop the region on this machine, and delete its data; exit with 0 if there is none',
+    'down',
+  ).action(async () => (await import('../region/down')).down());
+  command(program, 'images', 'build the container images of a region, from Go modules and Debian packages', 'images')
+    .argument('[folder]', 'folder for the archives (default: the one that up reads)')
+    .option('--all', 'also build the images of monitoring, backups and the CSI driver')
+    .action(async (folder, options) => (await import('../region/images/build-all')).images(folder, options));
   return program;
 }
 

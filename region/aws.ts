@@ -89,7 +89,7 @@ export function regionVariables({ region }: Environment): NodeJS.ProcessEnv {
     CURL_CA_BUNDLE: certificate,
     NODE_EXTRA_CA_CERTS: certificate,
     SSL_CERT_FILE: certificate,
-    // For environments/local.ts.
+    // An environment reads it for the `ca` of its databases.
     STRONGROOM_REGION_CA: certificate,
     STRONGROOM_PROVIDER_MIRROR: providerMirror(downloads.providers, regionFolder),
     // Terraform, its providers and the API server spend much of their time on collecting garbage.

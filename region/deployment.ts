@@ -217,13 +217,14 @@ export class Deployment {
     const tenants = this.stacks.flatMap(({ part }) => (part.startsWith('tenant-') ? part : []));
     const command = [process.execPath, strongroom, 'apply', this.environment.name, ...tenants, '--yes'] as const;
     await Promise.all([...this.unfinished, this.answerSeed((field) => client[field])]);
-    return this.execute(command, say, this.databases!.variables);
+    return tenants.length > 0 ? this.execute(command, say, this.databases!.variables) : undefined;
   }
 
   /** An operator logs in by single sign-on, and writes the first values of all secrets. A pod starts meanwhile, and waits for one. */
   private async seed(): Promise<string> {
-    const pod = readerPod(findReader(this.stacks), readFileSync(this.variables['VAULT_CACERT']!, 'utf8'));
-    await this.region.kubectl(['apply', '-f', '-'], pod);
+    const reader = findReader(this.stacks);
+    const ca = readFileSync(this.variables['VAULT_CACERT']!, 'utf8');
+    if (reader) await this.region.kubectl(['apply', '-f', '-'], readerPod(reader, ca));
     const person = 'operator';
     const groups = [this.environment.logins.oidc?.groups[person] ?? []].flat();
     const roles = this.stacks.flatMap((stack) => stack.resources('vault_jwt_auth_backend_role'));
@@ -253,6 +254,7 @@ export class Deployment {
 
   private async readInPod(): Promise<string> {
     const reader = findReader(this.stacks);
+    if (!reader) return 'skipped, because no tenant has a workload that reads a secret';
     const finished = ['--for=jsonpath={.status.phase}=Succeeded', '--timeout=60s'];
     await this.execute(['kubectl', 'wait', 'pod/reader', '--namespace', reader.namespace, ...finished]);
     return `${reader.namespace}/${reader.serviceAccount} reads ${reader.secret}`;

@@ -34,24 +34,31 @@ export async function runInNamespaces(command: readonly string[], env: NodeJS.Pr
       stdio: 'inherit',
     },
   );
-  const sweeper = spawn('sh', ['-c', sweep, 'sweeper', String(program.pid), regionFolder, cgroup], {
+  const afterProgram = `trap '' INT TERM HUP\ntail --pid="$3" -s 0.1 -f /dev/null\n${sweep}`;
+  const sweeper = spawn('sh', ['-c', afterProgram, 'sweeper', regionFolder, cgroup, String(program.pid)], {
     stdio: 'ignore',
     detached: true,
   });
-  const [code, signal] = await once(program, 'exit');
-  await once(sweeper, 'exit');
+  const [[code, signal]] = await Promise.all([once(program, 'exit'), once(sweeper, 'exit')]);
   return code ?? (signal === 'SIGTERM' ? 143 : 137);
 }
 
-const sweep = `trap '' INT TERM HUP
-tail --pid="$1" -s 0.1 -f /dev/null
-for try in $(seq 100); do
+/** Deletes the cgroups and the folder of a region. Waits up to ten seconds for its processes to end. @returns whether all is deleted. */
+export async function deleteRemains(region: string): Promise<boolean> {
+  const sweeper = spawn('sh', ['-c', sweep, 'sweeper', join(cacheFolder, region), region], { stdio: 'ignore' });
+  const [code] = await once(sweeper, 'exit');
+  return code === 0;
+}
+
+/** While a cgroup is left, an empty folder stays, by which `strongroom down` finds it. */
+const sweep = `for try in $(seq 100); do
   left=
-  for group in /sys/fs/cgroup/"$3" /sys/fs/cgroup/*/"$3"; do
+  for group in /sys/fs/cgroup/"$2" /sys/fs/cgroup/*/"$2"; do
     [ -d "$group" ] || continue
     find "$group" -depth -type d -exec rmdir {} + 2>/dev/null || left=yes
   done
   [ "$left" ] || break
   sleep 0.1
 done
-rm -rf "$2"`;
+rm -rf "$1" || { sleep 1; rm -rf "$1"; } || exit 1
+[ -z "$left" ] || { mkdir "$1"; exit 1; }`;

@@ -50,7 +50,7 @@ export class Region {
   async createDatabases(stacks: readonly SynthesizedStack[]): Promise<TenantDatabases> {
     const hosts = Object.values(this.addresses.environment.databases).map(({ host }) => host);
     return TenantDatabases.start(stacks, this.programs.databases, {
-      tls: issue('databases', [...new Set(hosts)]),
+      tls: issue('databases', [...new Set([...hosts, 'localhost'])]),
       ca: authority().certificate,
       // The servers have users of their own, who cannot enter the folder of the region.
       folder: '/run',

@@ -6,7 +6,8 @@ import { cacheFolder } from '../cli/toolchain/cache';
 import { output } from '../cli/toolchain/toolchain';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { canCreateCgroups } from './cgroups';
-import { recipes } from './images/images';
+import { csiImages } from './images/csi-images';
+import { recipes, testRecipes } from './images/images';
 import { ownNamespaces } from './namespaces';
 import { cniFolder, downloads, imageArchives } from './programs';
 
@@ -44,7 +45,7 @@ const diskGiB = 7;
  */
 export async function missingRequirements(stacks: readonly SynthesizedStack[]): Promise<readonly string[]> {
   if (process.platform !== 'linux') {
-    return ['This is not Linux. Use the development container of this repository (docs/region.md).'];
+    return ["This is not Linux. Use a Linux machine, or the development container of Strongroom's repository."];
   }
   return [
     ...(await missingPermissions()),
@@ -102,8 +103,6 @@ function missingPrograms(): readonly string[] {
   ];
 }
 
-const how = 'Download it as docs/region.md shows.';
-
 function missingProviders(stacks: readonly SynthesizedStack[]): readonly string[] {
   const wanted = stacks.flatMap(({ requiredProviders }) =>
     requiredProviders.map(({ type, config }) => `${type}/${config['version']}`),
@@ -115,7 +114,9 @@ function missingProviders(stacks: readonly SynthesizedStack[]): readonly string[
     return !existsSync(folder) || !readdirSync(folder).some((entry) => entry.includes(version!));
   });
   if (missing.length === 0) return [];
-  return [`${downloads.providers} has no provider ${missing.join(', ')}. ${how}`];
+  return [
+    `${downloads.providers} has no provider ${missing.join(', ')}. Run npm start. Then, in the folder of each stack in cdktf.out/stacks, run terraform providers mirror ${downloads.providers}`,
+  ];
 }
 
 function missingCharts(stacks: readonly SynthesizedStack[]): readonly string[] {
@@ -124,7 +125,8 @@ function missingCharts(stacks: readonly SynthesizedStack[]): readonly string[] {
   );
   if (missing.length === 0) return [];
   const names = missing.map(({ name, version }) => `${name}-${version}`);
-  return [`${downloads.charts} has no chart ${names.join(', ')}. ${how}`];
+  const pull = `npx strongroom list charts ${stacks[0]!.environment.name} | xargs -L1 helm pull --destination ${downloads.charts}`;
+  return [`${downloads.charts} has no chart ${names.join(', ')}. Create the folder, and run ${pull}`];
 }
 
 async function missingImages(stacks: readonly SynthesizedStack[]): Promise<readonly string[]> {
@@ -140,5 +142,18 @@ async function missingImages(stacks: readonly SynthesizedStack[]): Promise<reado
     .filter((name) => !name.includes('acmesolver'))
     .filter((name) => ![name, name.replace(/^docker\.io\//, '')].some((one) => archived.includes(one)));
   if (missing.length === 0) return [];
-  return [`${downloads.images} has no container image ${missing.join(', ')}. Run npm run images.`];
+  const [common, optional] = [recipes, { ...testRecipes, ...csiImages }].map((some) =>
+    Object.values(some).map(({ name }) => name),
+  );
+  const ways: readonly (readonly [names: readonly string[], way: string])[] = [
+    [missing.filter((name) => common!.includes(name)), 'Run npx strongroom images.'],
+    [missing.filter((name) => optional!.includes(name)), 'Run npx strongroom images --all.'],
+    [
+      missing.filter((name) => ![...common!, ...optional!].includes(name)),
+      'Write it there with docker save, as a .tar file.',
+    ],
+  ];
+  return ways.flatMap(([names, way]) =>
+    names.length > 0 ? `${downloads.images} has no container image ${names.join(', ')}. ${way}` : [],
+  );
 }

@@ -8,23 +8,24 @@ import type { Environment } from '../config/environment';
 import { libraryRoot } from '../config/library';
 import { UserError } from '../constructs/user-error';
 import { loadProject } from '../synth/load-project';
-import { environmentNamed, synthesizeOne } from '../synth/synthesize';
+import { synthesizeOne } from '../synth/synthesize';
 import { regionVariables } from './aws';
+import { deployableEnvironment } from './deployable';
 import { Deployment } from './deployment';
 import { regionFolder, runInNamespaces } from './namespaces';
 import { findPrograms } from './programs';
 import { missingRequirements } from './requirements';
 
-/** Creates a region of AWS on this machine, deploys an environment into it, and runs a command or a shell there. Then deletes the region. */
-export async function up(name: string, command: readonly string[]): Promise<void> {
-  const environment = environmentNamed(loadProject().environments, name);
+/**
+ * Creates a region of AWS on this machine, deploys an environment into it, and runs a command or a shell there. Then deletes the region.
+ *
+ * @param given Name of the environment, if the user has given one.
+ */
+export async function up(given: string | undefined, command: readonly string[]): Promise<void> {
   const { STRONGROOM_REGION: around } = process.env;
   if (around) throw new UserError(`This shell is in the region of '${around}'. Exit it first.`);
-  if (!environment.disposable) {
-    throw new UserError(
-      `'${name}' gives its recovery shares to their holders. Use a disposable environment, such as local.`,
-    );
-  }
+  const environment = deployableEnvironment(loadProject().environments, given);
+  const { name } = environment;
   if (process.env['STRONGROOM_CGROUP']) return deploy(environment, command);
   const missing = await missingRequirements(synthesizeOne(name).stacks);
   if (missing.length > 0) throw new UserError(missing.join('\n'));

@@ -1,7 +1,6 @@
 import { principalsOf } from '../checks/access/principals';
 import { declaredSecrets } from '../cli/secrets';
 import { images } from '../config/versions';
-import { UserError } from '../constructs/user-error';
 import { vaultUser } from '../constructs/vault-server/names';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { texts } from '../synth/terraform-json';
@@ -19,7 +18,7 @@ export interface Reader {
 }
 
 /** Finds the first workload of a tenant that logs in by its service account, and a secret that its policy lets it read. */
-export function findReader(stacks: readonly SynthesizedStack[]): Reader {
+export function findReader(stacks: readonly SynthesizedStack[]): Reader | undefined {
   const roles = stacks.flatMap((stack) => stack.resources('vault_kubernetes_auth_backend_role'));
   const secrets = declaredSecrets(stacks);
   for (const { acl, logins } of principalsOf(stacks)) {
@@ -38,7 +37,7 @@ export function findReader(stacks: readonly SynthesizedStack[]): Reader {
       secret: secret.path,
     };
   }
-  throw new UserError('No tenant has a workload that reads a secret.');
+  return undefined;
 }
 
 /** Objects of a pod that logs in to Vault and reads the secret as soon as it exists. It prints no value. @param ca PEM */

@@ -40,9 +40,21 @@ export function connectionsOf(stack: SynthesizedStack): readonly Connection[] {
   });
 }
 
+/** Path of a file in which the owner of a tenant prepares its databases, from the root of the project. */
+function ownersFile({ part }: SynthesizedStack, extension: 'sql' | 'acl'): string {
+  return `tenants/databases/${part.replace('tenant-', '')}.${extension}`;
+}
+
+/** Rules for the Redis users whose passwords Vault rotates. Without a file of the tenant, they can use all keys. */
+function redisRules(stack: SynthesizedStack): string {
+  const file = inProject(ownersFile(stack, 'acl'));
+  if (!existsSync(file)) return '~* +@read +@write +@connection -@dangerous';
+  return readFileSync(file, 'utf8').trim().replace(/\s+/g, ' ');
+}
+
 /** Creates a database as its owner would, with Vault's account. @throws UserError if the tenant has no script for it. */
 export async function prepareDatabase(postgres: Postgres, { stack, name, database }: Connection, password: string) {
-  const path = `tenants/databases/${stack.part.replace('tenant-', '')}.sql`;
+  const path = ownersFile(stack, 'sql');
   const script = inProject(path);
   if (!existsSync(script)) throw new UserError(`${stack.name} needs the database ${database}. Create it in ${path}.`);
   await postgres.asOwner('postgres', `CREATE DATABASE "${database}";`);
@@ -67,7 +79,7 @@ export class TenantDatabases {
   ): Promise<TenantDatabases> {
     const connections = stacks.flatMap(connectionsOf);
     const optionsOf = (kind: Connection['kind'], port: number) => {
-      const host = connections.find((connection) => connection.kind === kind)!.host;
+      const host = connections.find((connection) => connection.kind === kind)?.host ?? '127.0.0.1';
       return { ...options, host, port, logFile: join(options.logFolder, `${kind}.log`) };
     };
     const databases = new TenantDatabases(
@@ -97,7 +109,7 @@ export class TenantDatabases {
     for (const { config } of connection.stack.resources('vault_database_secret_backend_static_role')) {
       if (config['db_name'] !== connection.name) continue;
       const user = { username: String(config['username']), password: randomBytes(24).toString('hex') };
-      await this.redis.createUser(user, '~stock:* +@read +@write +@connection -@dangerous');
+      await this.redis.createUser(user, redisRules(connection.stack));
     }
   }
 }

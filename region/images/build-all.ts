@@ -4,8 +4,18 @@ import { counted, table } from '../../cli/output';
 import { Steps } from '../../cli/progress';
 import { cacheFolder } from '../../cli/toolchain/cache';
 import { UserError } from '../../constructs/user-error';
+import { downloads } from '../programs';
 import { type BuiltImage, buildImage } from './build';
-import type { Recipe } from './images';
+import { csiImages } from './csi-images';
+import { type Recipe, recipes as regionRecipes, testRecipes } from './images';
+
+/** Builds the images that every region needs. @param all Also those of the parts that an environment can leave out. */
+export function images(folder: string | undefined, { all }: { readonly all?: boolean }): Promise<void> {
+  return buildImages(
+    Object.values({ ...regionRecipes, ...(all && { ...testRecipes, ...csiImages }) }),
+    folder ?? downloads.images,
+  );
+}
 
 /** Builds container images into a folder. @throws UserError if one of them cannot be built. */
 export async function buildImages(

@@ -82,7 +82,7 @@ exec "$@"
   certManagerCheck: onlyProgram(certManager['startupapicheck.image'], 'cert-manager', ['startupapicheck']),
 } satisfies Record<string, Recipe>;
 
-/** Images that `local` does not deploy. The end-to-end run uses them. */
+/** Images of monitoring and backups, which a small environment leaves out. */
 export const testRecipes = {
   prometheusOperator: onlyProgram(prometheus['prometheusOperator.image'], 'prometheus-operator'),
   prometheusConfigReloader: onlyProgram(
