@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { mistakesIn, shown } from './explain';
 import { text } from './formats';
 import { requireOneCopy } from './one-copy';
+import { enableConstructDependencies } from './terraform/construct-dependencies';
 import { UserError } from './user-error';
 
 /** Schemas for all props. If one is missing, the program does not compile. */
@@ -16,7 +17,7 @@ export type PropSchemas<Props> = { readonly [Name in keyof Props]-?: z.ZodType<P
  * @throws UserError with a line for each mistake: construct path, prop, value, what is allowed.
  */
 export function checkProps(construct: IConstruct, schema: z.ZodType, props: unknown): void {
-  requireOneCopy(construct.node.root);
+  prepareApp(construct);
   refuse(construct, mistakesIn(schema, props));
 }
 
@@ -39,10 +40,16 @@ export const constructId = text(/^[\w-]+$/, 'a construct ID. Use letters, digits
  */
 export function newId(scope: IConstruct, id: string, schema: z.ZodType = constructId, argument = 'id'): string {
   if (!Construct.isConstruct(scope)) throw new UserError(`${shown(id)}: scope: Give a construct, not ${shown(scope)}.`);
-  requireOneCopy(scope.node.root);
+  prepareApp(scope);
   const problem = mistakesIn(schema, id)[0] ?? whyNotNew(scope, id, argument);
   if (problem) throw new UserError(`${scope.node.path}: ${argument}: ${problem}`);
   return id;
+}
+
+/** What every construct needs from the app and the stack that it is in. */
+function prepareApp(construct: IConstruct): void {
+  requireOneCopy(construct.node.root);
+  enableConstructDependencies(construct);
 }
 
 function whyNotNew({ node }: IConstruct, id: string, argument: string): string | undefined {

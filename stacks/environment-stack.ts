@@ -1,7 +1,7 @@
 import { Aspects, S3Backend, TerraformResource, TerraformStack } from 'cdktf';
 import type { Construct } from 'constructs';
 import type { Environment } from '../config/environment';
-import { applyConstructDependencies } from '../constructs/terraform/construct-dependencies';
+import { enableConstructDependencies } from '../constructs/terraform/construct-dependencies';
 import { addBoundary } from './ci';
 import { stateBucket, stateKey, stateKeyAlias } from './names';
 
@@ -11,7 +11,7 @@ export abstract class EnvironmentStack extends TerraformStack {
   constructor(scope: Construct, environment: Environment, name: string) {
     super(scope, `${environment.name}-${name}`);
     addBackend(this, environment);
-    Aspects.of(this).add({ visit: applyConstructDependencies });
+    enableConstructDependencies(this);
     Aspects.of(this).add(addBoundary(environment));
     if (environment.disposable) Aspects.of(this).add({ visit: removeProtection });
   }

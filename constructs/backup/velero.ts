@@ -9,6 +9,7 @@ import { ChartRelease } from '../platform/chart-release';
 import { CustomResources } from '../platform/custom-resources';
 import { schedule } from '../platform/kinds/schedule';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { addDependency } from '../terraform/construct-dependencies';
 
 export interface VeleroProps {
   readonly chart: LocatedChart;
@@ -141,7 +142,7 @@ export class Velero extends Construct {
         upgradeCRDs: false,
       },
     });
-    release.node.addDependency(identity, access);
+    addDependency(release, identity, access);
     const daily = new CustomResources(this, 'Schedule', {
       name: 'backup-schedule',
       namespace,
@@ -160,6 +161,6 @@ export class Velero extends Construct {
         }),
       ],
     });
-    daily.node.addDependency(release);
+    addDependency(daily, release);
   }
 }

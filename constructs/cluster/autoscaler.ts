@@ -4,6 +4,7 @@ import { eksClusterName, list, namespace, oidcProvider, region, roleName, text }
 import { type LocatedChart, locatedChart } from '../platform/chart';
 import { ChartRelease } from '../platform/chart-release';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { addDependency } from '../terraform/construct-dependencies';
 import { type OidcProvider, WorkloadIdentity } from './workload-identity';
 
 export interface AutoscalerProps {
@@ -97,6 +98,6 @@ export class Autoscaler extends Construct {
         resources: { requests: { cpu: '20m', memory: '256Mi' }, limits: { memory: '512Mi' } },
       },
     });
-    release.node.addDependency(identity);
+    addDependency(release, identity);
   }
 }

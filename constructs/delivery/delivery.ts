@@ -5,6 +5,7 @@ import { shown } from '../explain';
 import { dnsLabel, variableName } from '../formats';
 import { type CustomResource, CustomResources, ResourceSet } from '../platform/custom-resources';
 import { checkProps, instanceOf, newId, type PropSchemas, refuse } from '../props';
+import { addDependency, addLateDependency } from '../terraform/construct-dependencies';
 import { UserError } from '../user-error';
 import { checkArgument } from '../vault/arguments';
 import type { Duration } from '../vault/duration';
@@ -114,16 +115,35 @@ export class Delivery extends Construct {
  */
 export function addResources(workload: Workload, ...resources: readonly CustomResource[]): void {
   const stack = TerraformStack.of(workload);
-  const id = 'deliveries';
   const { argoApplication } = workload;
-  let set = argoApplication ? ArgoApplication.of(workload, argoApplication) : stack.node.tryFindChild(id);
+  let set = argoApplication ? ArgoApplication.of(workload, argoApplication) : stack.node.tryFindChild(releaseId);
   for (const resource of resources) owners.set(resource, workload);
   if (set instanceof ResourceSet) {
     refuseConflicts(workload, set, resources);
     set.add(...resources);
-  } else set = new CustomResources(stack, id, { name: stack.node.id, namespace: vaultNamespace, resources });
+  } else if (set) {
+    throw new UserError(`${set.node.path}: the deliveries of a stack need the ID '${releaseId}'. Use another one.`);
+  } else {
+    set = new CustomResources(stack, releaseId, { name: releaseNameOf(stack), namespace: vaultNamespace, resources });
+  }
   // Otherwise, the first login would fail.
-  set.node.addDependency(workload);
+  addDependency(set, workload);
+}
+
+/** Makes the deliveries of a stack wait for `construct`. Call it after a delivery that Helm applies. */
+export function deliverAfter(construct: Construct): void {
+  addLateDependency(TerraformStack.of(construct).node.findChild(releaseId), () => construct);
+}
+
+const releaseId = 'deliveries';
+
+/** The ID of the stack, in the form that Helm accepts. */
+function releaseNameOf({ node }: TerraformStack): string {
+  return node.id
+    .toLowerCase()
+    .replace(/[^a-z\d-]/g, '-')
+    .slice(0, 53)
+    .replace(/^-+|-+$/g, '');
 }
 
 const owners = new WeakMap<CustomResource, Workload>();

@@ -9,6 +9,7 @@ import { vaultDynamicSecret } from '../platform/kinds/vault-dynamic-secret';
 import { vaultPKISecret } from '../platform/kinds/vault-pki-secret';
 import { vaultStaticSecret } from '../platform/kinds/vault-static-secret';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { addDependency } from '../terraform/construct-dependencies';
 import type { KubernetesAuth } from '../vault/auth/kubernetes-auth';
 import { Duration } from '../vault/duration';
 import { TransitEngine } from '../vault/engines/transit-engine';
@@ -93,7 +94,7 @@ export class VaultSecretsOperator extends Construct {
         }),
       ],
     });
-    connections.node.addDependency(release);
+    addDependency(connections, release);
   }
 }
 

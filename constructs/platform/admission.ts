@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { z } from 'zod';
 import { image, list, namespace, text } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { addDependency } from '../terraform/construct-dependencies';
 import { admissionRules, type Enforcement, enforcements } from './admission-rules';
 import { type LocatedChart, locatedChart } from './chart';
 import { ChartRelease } from './chart-release';
@@ -109,7 +110,7 @@ export class Admission extends Construct {
         postInstall: { labelNamespace: { enabled: false }, probeWebhook: { enabled: false } },
       },
     });
-    release.node.addDependency(access, tls);
+    addDependency(release, access, tls);
     const required = new ValidatingWebhookConfigurationV1(this, 'Required', {
       metadata: { name: 'gatekeeper-required', annotations: trustsCertificate },
       webhook: [
@@ -129,21 +130,21 @@ export class Admission extends Construct {
       // cert-manager writes the certificate there.
       lifecycle: { ignoreChanges: ['webhook[0].client_config[0].ca_bundle'] },
     });
-    required.node.addDependency(release);
+    addDependency(required, release);
     const templates = new CustomResources(this, 'Templates', {
       name: 'constraint-templates',
       namespace: admissionNamespace,
       resources: admissionRules.map(constraintTemplateOf),
     });
-    templates.node.addDependency(release);
+    addDependency(templates, release);
     const served = new JobV1(this, 'Served', untilServed(props.kubectlImage));
-    served.node.addDependency(templates);
+    addDependency(served, templates);
     const constraints = new CustomResources(this, 'Constraints', {
       name: 'constraints',
       namespace: admissionNamespace,
       resources: admissionRules.map((rule) => constraintOf(rule, props)),
     });
-    constraints.node.addDependency(served);
+    addDependency(constraints, served);
   }
 }
 

@@ -2,6 +2,7 @@ import { Construct } from 'constructs';
 import { z } from 'zod';
 import { list, namespace, notEmpty, url } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { addDependency } from '../terraform/construct-dependencies';
 import { issuerUrl } from '../vault/formats';
 import { policy } from './admission-policy';
 import { bindRole } from './bind-role';
@@ -105,7 +106,7 @@ export class ArgoCd extends Construct {
         }),
       ],
     });
-    applications.node.addDependency(release);
+    addDependency(applications, release);
   }
 }
 

@@ -13,6 +13,7 @@ import {
   text,
 } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { addDependency } from '../terraform/construct-dependencies';
 import { type LocatedChart, locatedChart } from './chart';
 import { ChartRelease } from './chart-release';
 import { loadBalancerPermissions } from './load-balancer-permissions';
@@ -115,6 +116,6 @@ export class LoadBalancerController extends Construct {
         resources: { requests: { cpu: '50m', memory: '128Mi' }, limits: { memory: '256Mi' } },
       },
     });
-    release.node.addDependency(identity);
+    addDependency(release, identity);
   }
 }

@@ -20,6 +20,7 @@ import {
   whole,
 } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { addDependency } from '../terraform/construct-dependencies';
 import { caSource, jobContainerSecurity, jobPod, tokenSource } from '../vault-server/job-pod';
 import { releaseName } from '../vault-server/names';
 import { clientLabel } from '../vault-server/network-policies';
@@ -153,7 +154,7 @@ export class SnapshotJob extends Construct {
         },
       },
     });
-    job.node.addDependency(identity, account, upload);
+    addDependency(job, identity, account, upload);
     if (!props.gitops) return;
     const { metadata } = new ClusterRoleV1(this, 'Role', {
       metadata: { name: snapshotJobName },

@@ -21,6 +21,7 @@ import { type LocatedChart, locatedChart } from '../platform/chart';
 import { ChartRelease } from '../platform/chart-release';
 import { checkProps, newId, type PropSchemas } from '../props';
 import { sealPermissions } from '../seal/seal-permissions';
+import { addDependency } from '../terraform/construct-dependencies';
 import { nodeCount, releaseName, vaultClusterName } from './names';
 import { subnetCidrs } from './network-policies';
 import { replacedByChart } from './server-config';
@@ -160,7 +161,7 @@ export class VaultServer extends Construct {
       namespace: props.namespace,
       values,
     });
-    release.node.addDependency(identity);
+    addDependency(release, identity);
   }
 }
 

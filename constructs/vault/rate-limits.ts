@@ -8,7 +8,10 @@ import { checkProps, newId, type PropSchemas } from '../props';
 export interface RateLimitsProps {
   /** Requests of one client, on all paths together. @default 500 */
   readonly requestsPerSecond?: number;
-  /** Paths that clients use without a token, for example `auth/kubernetes/login`. A `*` at the end covers all paths below. */
+  /**
+   * Paths that clients use without a token, for example `auth/kubernetes/login`. A `*` at the end covers all paths below.
+   * Vault needs their auth methods first: give those of the same stack to `node.addDependency`.
+   */
   readonly logins: readonly string[];
   /** Requests of one client, on each of the `logins`. A client that sends more is blocked for a minute. @default 600 */
   readonly loginsPerMinute?: number;

@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { z } from 'zod';
 import { text } from '../../formats';
 import { checkProps, instanceOf, newId, type PropSchemas } from '../../props';
+import { addDependency } from '../../terraform/construct-dependencies';
 import { checkArgument } from '../arguments';
 import { aPrincipal, type Principal } from '../principal';
 import { GithubAuth } from './github-auth';
@@ -30,6 +31,6 @@ export class GithubTeamLogin extends Construct {
     const { auth, team } = props;
     super(principal, newId(principal, `Github-${team}`, z.string(), 'team'));
     new GithubTeam(this, 'Resource', { backend: auth.path, team, policies: [principal.policyName] });
-    if (TerraformStack.of(auth) === TerraformStack.of(principal)) this.node.addDependency(auth);
+    if (TerraformStack.of(auth) === TerraformStack.of(principal)) addDependency(this, auth);
   }
 }

@@ -1,5 +1,6 @@
 import { AuthBackend } from '@cdktf/provider-vault/lib/auth-backend';
 import { KubernetesAuthBackendConfig } from '@cdktf/provider-vault/lib/kubernetes-auth-backend-config';
+import { TerraformStack } from 'cdktf';
 import type { Construct } from 'constructs';
 import { z } from 'zod';
 import type { PropSchemas } from '../../props';
@@ -26,6 +27,7 @@ export class KubernetesAuth extends AuthMethod {
 
   constructor(scope: Construct, id: string, props: KubernetesAuthProps = {}) {
     super(scope, id, schema, props, KubernetesAuth.sharedPath);
+    if (this.path === KubernetesAuth.sharedPath) shared.set(TerraformStack.of(this), this);
     const backend = new AuthBackend(this, 'Resource', {
       type: 'kubernetes',
       path: this.path,
@@ -37,4 +39,11 @@ export class KubernetesAuth extends AuthMethod {
       disableLocalCaJwt: false,
     });
   }
+}
+
+const shared = new WeakMap<TerraformStack, KubernetesAuth>();
+
+/** Returns the auth method at the shared path, if the stack of `construct` creates it. */
+export function sharedAuthOf(construct: Construct): KubernetesAuth | undefined {
+  return shared.get(TerraformStack.of(construct));
 }

@@ -2,9 +2,10 @@ import { KubernetesAuthBackendRole } from '@cdktf/provider-vault/lib/kubernetes-
 import { z } from 'zod';
 import { kubernetesName, namespace } from '../../formats';
 import { instanceOf, type PropSchemas } from '../../props';
+import { addLateDependency } from '../../terraform/construct-dependencies';
 import { audience, listOf } from '../formats';
 import type { Principal } from '../principal';
-import { KubernetesAuth } from './kubernetes-auth';
+import { KubernetesAuth, sharedAuthOf } from './kubernetes-auth';
 import { Login, type LoginProps, loginSchemas } from './login';
 
 export interface KubernetesLoginProps extends LoginProps {
@@ -47,6 +48,7 @@ export class KubernetesLogin extends Login {
     super(principal, 'Kubernetes', schema, props);
     this.mount = props.auth?.path ?? KubernetesAuth.sharedPath;
     this.audience = props.audience ?? 'vault';
+    if (!props.auth) addLateDependency(this, () => sharedAuthOf(this));
     new KubernetesAuthBackendRole(this, 'Resource', {
       backend: this.mount,
       roleName: this.role,

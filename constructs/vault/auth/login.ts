@@ -2,6 +2,7 @@ import { TerraformStack } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { checkProps, constructId, newId, type PropSchemas } from '../../props';
+import { addDependency } from '../../terraform/construct-dependencies';
 import { checkArgument } from '../arguments';
 import { vaultName } from '../formats';
 import { aPrincipal, type Principal } from '../principal';
@@ -51,6 +52,6 @@ export abstract class Login extends Construct {
       tokenNoDefaultPolicy: !defaultPolicy,
       ...tokenLifetime(this, token),
     };
-    if (auth && TerraformStack.of(auth) === TerraformStack.of(principal)) this.node.addDependency(auth);
+    if (auth && TerraformStack.of(auth) === TerraformStack.of(principal)) addDependency(this, auth);
   }
 }

@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { z } from 'zod';
 import { text } from '../../formats';
 import { checkProps, newId, type PropSchemas } from '../../props';
+import { addDependency } from '../../terraform/construct-dependencies';
 import { isKnownDirective } from '../acl/templates';
 import { checkArgument } from '../arguments';
 import { mountPath, vaultPath } from '../formats';
@@ -64,7 +65,7 @@ export class KvEngine extends Construct {
   /** Declares a secret: its fields, and when to rotate them. The values never pass through Terraform. */
   secret<const Fields extends KvFields>(name: string, props: KvSecretProps<Fields>): KvSecret<Fields> {
     const secret = new KvSecret(this, name, props);
-    secret.node.addDependency(this.config);
+    addDependency(secret, this.config);
     this.paths.push(name);
     for (const seeder of this.seeders) this.grantUnread(seeder, name);
     return secret;

@@ -3,7 +3,7 @@ import { PkiSecretBackendRole } from '@cdktf/provider-vault/lib/pki-secret-backe
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { CertificateSigner } from '../../delivery/cert-manager';
-import { Delivery, type DeliveryProps } from '../../delivery/delivery';
+import { Delivery, type DeliveryProps, deliverAfter } from '../../delivery/delivery';
 import { text } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
 import { UserError } from '../../user-error';
@@ -155,8 +155,11 @@ export class PkiRole extends Construct {
     const fields = ['certificate', 'private_key', 'ca_chain'];
     const source = { mount: this.engine.path, path: this.name, fields, certificate: { names, ttl, key } };
     const delivery = new Delivery(workload, { kind: 'certificate', ...source }, props);
-    if (delivery.by === 'cert-manager') this.grantSign(new CertificateSigner(delivery));
-    else this.grantIssue(workload);
+    if (delivery.by === 'cert-manager') {
+      this.grantSign(new CertificateSigner(delivery));
+      // After a request for a role or CA that does not exist yet, cert-manager waits an hour.
+      deliverAfter(this);
+    } else this.grantIssue(workload);
   }
 
   /** Lets `principal` get certificates for its own keys, by signing requests. */

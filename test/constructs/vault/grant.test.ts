@@ -2,7 +2,6 @@ import { tmpdir } from 'node:os';
 import { AuditRequestHeader } from '@cdktf/provider-vault/lib/audit-request-header';
 import { TerraformStack, Testing } from 'cdktf';
 import { Construct } from 'constructs';
-import { applyConstructDependencies } from '../../../constructs/terraform/construct-dependencies';
 import type { PolicyRule } from '../../../constructs/vault/acl/rule';
 import { KvEngine } from '../../../constructs/vault/engines/kv-engine';
 import { asked } from '../../../constructs/vault/engines/kv-field';
@@ -40,7 +39,6 @@ test('what depends on a grant waits for the policy', () => {
   new AuditRequestHeader(stack, 'by-argument', { name: 'a', dependsOn: [grant] });
   const byNode = new AuditRequestHeader(stack, 'by-node', { name: 'b' });
   byNode.node.addDependency(grant);
-  applyConstructDependencies(byNode);
   const { resource } = JSON.parse(Testing.synth(stack));
   const [policy] = Object.keys(resource.vault_policy);
   for (const id of ['by-argument', 'by-node']) {

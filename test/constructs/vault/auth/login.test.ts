@@ -1,6 +1,5 @@
 import { tmpdir } from 'node:os';
-import { Aspects, TerraformStack, Testing } from 'cdktf';
-import { applyConstructDependencies } from '../../../../constructs/terraform/construct-dependencies';
+import { TerraformStack, Testing } from 'cdktf';
 import { KubernetesAuth } from '../../../../constructs/vault/auth/kubernetes-auth';
 import { KubernetesLogin } from '../../../../constructs/vault/auth/kubernetes-login';
 import type { TokenLifetime } from '../../../../constructs/vault/auth/token-lifetime';
@@ -12,7 +11,6 @@ const account = { namespaces: ['shop'], serviceAccounts: ['app'] };
 
 test('Terraform creates a role after the mount and the configuration of its auth method', () => {
   const role = Template.of((stack) => {
-    Aspects.of(stack).add({ visit: applyConstructDependencies });
     const auth = new KubernetesAuth(stack, 'k8s', { path: 'shop/k8s' });
     new KubernetesLogin(new Principal(stack, 'shop'), { auth, ...account });
   }).resource('vault_kubernetes_auth_backend_role');
