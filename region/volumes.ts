@@ -1,8 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ControlPlane } from './control-plane';
 import { regionFolder } from './namespaces';
+
+/** What the provisioner needs from the control plane. */
+interface ApiServer {
+  apply(manifest: string): Promise<void>;
+  kubectl(args: readonly string[]): Promise<string>;
+  watch(args: readonly string[], onLine: (line: string) => void): Promise<void>;
+}
 
 const selectedNode = 'volume\\.kubernetes\\.io/selected-node';
 const fields = [
@@ -16,7 +22,7 @@ const fields = [
 ];
 
 /** Creates a volume for each claim, in the zone of the node that the scheduler has selected, as the driver for EBS does. */
-export function provideVolumes(plane: ControlPlane): void {
+export function provideVolumes(plane: ApiServer): void {
   const created = new Set<string>();
   const line = `{${fields.join('}{" "}{')}}{"\\n"}`;
   const claims = plane.watch(['get', 'pvc', '--all-namespaces', `--output=jsonpath=${line}`], (text) => {
@@ -38,7 +44,7 @@ interface Volume {
   readonly node: string;
 }
 
-async function createVolume(plane: ControlPlane, { claim, storageClassName, storage, node }: Volume): Promise<void> {
+async function createVolume(plane: ApiServer, { claim, storageClassName, storage, node }: Volume): Promise<void> {
   const path = join(regionFolder, 'volumes', claim.uid);
   mkdirSync(path, { recursive: true });
   // A file system of its own, which can become full.

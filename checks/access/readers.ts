@@ -1,3 +1,4 @@
+import { isInEngine } from './engine-path';
 import type { Access, AccessReport, PrincipalReport } from './report';
 
 /** A principal with the one rule that decides about a path. */
@@ -44,9 +45,4 @@ function isBelow(path: string, mount: string): boolean {
 export function pathsIn({ principals, unread }: AccessReport): readonly string[] {
   const named = principals.flatMap(({ access }) => access.flatMap(({ path, reaches }) => [path, ...reaches]));
   return [...new Set([...named, ...unread])].filter((path) => isInEngine(path) && !/[*+{$]|\/$/.test(path)).sort();
-}
-
-/** Whether a path belongs to a secrets engine. Others configure Vault. */
-export function isInEngine(path: string): boolean {
-  return !/^(sys|auth|identity|cubbyhole)\//.test(path);
 }

@@ -4,12 +4,12 @@ import { denies, type ParameterLimits, type PolicyRule } from '../../constructs/
 import { needsSudo } from '../../constructs/vault/acl/sudo-paths';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Copy, copiesOf } from './copies';
+import { isInEngine } from './engine-path';
 import { type Escalation, Escalations } from './escalation';
 import { iamRolesOf } from './iam-roles';
 import type { Login } from './logins';
 import { type Mount, mountsOf } from './mounts';
 import { type AccessPrincipal, policiesOf, principalsOf } from './principals';
-import { isInEngine } from './readers';
 
 /** What a principal can do by one rule of its policies. */
 export interface Access {

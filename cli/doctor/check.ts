@@ -33,3 +33,9 @@ export function daysUntil(date: Date, now: Date): number {
 export function dateOf(date: Date): string {
   return date.toISOString().slice(0, 10);
 }
+
+/** A check with its finding, as `strongroom doctor --json` prints it. */
+export interface Result extends Finding {
+  readonly check: string;
+  readonly why: string;
+}

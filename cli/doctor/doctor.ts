@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Finding } from '../../checks/compliance/finding';
 import { synthesizeOne } from '../../synth/synthesize';
 import { VaultRefusal } from '../clients/vault';
-import type { Check, Context } from './check';
+import type { Check, Context, Result } from './check';
 import { account, state } from './checks/account';
 import { auditLogs } from './checks/audit-logs';
 import { certificate } from './checks/certificate';
@@ -43,12 +43,6 @@ export async function checkEnvironment(name: string, checks: readonly Check[], o
 export function printResults(results: readonly Result[], { json, strict }: CheckOptions): void {
   process.exitCode = exitCode(results, strict);
   console.log(json ? JSON.stringify(results, null, 2) : reportLines(results).join('\n'));
-}
-
-/** A check with its finding, as `strongroom doctor --json` prints it. */
-export interface Result extends Finding {
-  readonly check: string;
-  readonly why: string;
 }
 
 /** Runs a check. If it fails or takes too long, its verdict is `unknown`. */

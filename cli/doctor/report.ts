@@ -1,6 +1,6 @@
 import type { Finding } from '../../checks/compliance/finding';
 import { colour, counted, paragraph } from '../output';
-import type { Result } from './doctor';
+import type { Result } from './check';
 
 const paint: Readonly<Record<Finding['verdict'], (text: string) => string>> = {
   failure: colour.red,

@@ -1,6 +1,7 @@
 import { synthesizeOne } from '../../synth/synthesize';
 import { logInToCluster } from '../clients/kubectl';
-import { type CheckOptions, printResults, type Result, runCheck } from '../doctor/doctor';
+import type { Result } from '../doctor/check';
+import { type CheckOptions, printResults, runCheck } from '../doctor/doctor';
 import { admission } from './checks/admission';
 import { connections } from './checks/connections';
 import { drain } from './checks/drain';

@@ -12,8 +12,8 @@ export function* projectMistakes(environment: Environment, context: EnvironmentC
     yield [`tenants.${index}`, `${shown(tenant)} is not a tenant of tenants/index.ts. ${instead}`];
   }
   for (const [section, shared, value] of [
-    ['monitoring', 'alertsPage', monitoring?.alertsPage],
-    ['gitops', 'repository', gitops?.repository],
+    ['monitoring', 'alertsPage', monitoring ? monitoring.alertsPage : undefined],
+    ['gitops', 'repository', gitops ? gitops.repository : undefined],
     ['logins', 'oidc.discoveryUrl', logins.oidc?.discoveryUrl],
     ['logins', 'github.repositoryId', logins.github?.repositoryId],
     ['logins', 'github.planWorkflow', logins.github?.planWorkflow],

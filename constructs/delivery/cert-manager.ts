@@ -1,3 +1,4 @@
+import type { Construct } from 'constructs';
 import { z } from 'zod';
 import { type CustomResource, defineKind } from '../platform/custom-resources';
 import { certificate } from '../platform/kinds/certificate';
@@ -6,7 +7,7 @@ import { KubernetesLogin } from '../vault/auth/kubernetes-login';
 import { Duration } from '../vault/duration';
 import { Principal } from '../vault/principal';
 import { publishedCaName } from '../vault-server/published-ca';
-import type { Delivery } from './delivery';
+import type { Delivered } from './delivered';
 import { vaultAddress } from './vault-agent';
 
 const subject = z.strictObject({ kind: z.string(), name: z.string(), namespace: z.string() });
@@ -23,7 +24,7 @@ const roleBinding = defineKind(
 
 /** Logs in with the service account of a workload, but can only have certificates signed. */
 export class CertificateSigner extends Principal {
-  constructor(delivery: Delivery) {
+  constructor(delivery: Construct & Delivered) {
     const { auth, namespace, serviceAccount } = delivery.workload;
     super(delivery, signerOf(delivery));
     new KubernetesLogin(this, {
@@ -38,10 +39,10 @@ export class CertificateSigner extends Principal {
   }
 }
 
-const signerOf = ({ workload, secret }: Delivery) => `${workload.node.id}-${secret}`;
+const signerOf = ({ workload, secret }: Delivered) => `${workload.node.id}-${secret}`;
 
 /** Custom resources that make cert-manager keep a certificate. The key does not leave the cluster. */
-export function certificateOf(delivery: Delivery): readonly CustomResource[] {
+export function certificateOf(delivery: Delivered): readonly CustomResource[] {
   const { workload, secret, source } = delivery;
   const { namespace, serviceAccount, login } = workload;
   const { names, ttl, key } = source.certificate!;

@@ -6,7 +6,7 @@ import { ChartRelease } from '../platform/chart-release';
 import { secretProviderClass } from '../platform/kinds/secret-provider-class';
 import { checkProps, newId, type PropSchemas } from '../props';
 import { publishedCaName } from '../vault-server/published-ca';
-import type { Delivery } from './delivery';
+import type { Delivered } from './delivered';
 import { apiPath, vaultAddress } from './vault-agent';
 
 /** Namespace of the driver and the provider, and name of the driver's release. */
@@ -83,7 +83,7 @@ export class CsiDriver extends Construct {
 }
 
 /** Tells the provider what to mount. It reads each path once, so a user and its password are of one lease. */
-export function providerClassOf({ workload: { login, namespace }, secret, source, fields }: Delivery) {
+export function providerClassOf({ workload: { login, namespace }, secret, source, fields }: Delivered) {
   const objects = fields.map((field) => ({ objectName: field, secretPath: apiPath(source), secretKey: field }));
   return secretProviderClass(secret, {
     provider: 'vault',
@@ -96,7 +96,7 @@ export function providerClassOf({ workload: { login, namespace }, secret, source
   }).in(namespace);
 }
 
-export function csiVolume({ secret }: Delivery) {
+export function csiVolume({ secret }: Delivered) {
   const volumeAttributes = { secretProviderClass: secret };
   return { name: secret, csi: { driver: 'secrets-store.csi.k8s.io', readOnly: true, volumeAttributes } };
 }

@@ -8,15 +8,16 @@ import { checkProps, instanceOf, newId, type PropSchemas, refuse } from '../prop
 import { addDependency, addLateDependency } from '../terraform/construct-dependencies';
 import { UserError } from '../user-error';
 import { checkArgument } from '../vault/arguments';
-import type { Duration } from '../vault/duration';
-import type { PkiKey } from '../vault/engines/pki-key';
 import { listOf } from '../vault/formats';
 import { Workload } from '../vault/workload';
 import { ArgoApplication } from './argo-application';
 import { certificateOf } from './cert-manager';
 import { providerClassOf } from './csi';
+import type { Delivered, Source } from './delivered';
 import { externalSecretOf, SecretStore } from './external-secrets';
 import { resourcesOf, vaultNamespace } from './vault-secrets-operator';
+
+export type { Source } from './delivered';
 
 export interface DeliveryProps<Field extends string = string, By extends Deliverer = 'operator' | 'agent' | 'csi'> {
   /** Name of the Kubernetes Secret in the namespace of the workload, and of the folder in the pods of a {@link Deployment}. */
@@ -43,20 +44,8 @@ export interface DeliveryProps<Field extends string = string, By extends Deliver
 /** Who reads Vault for an application. */
 export type Deliverer = 'operator' | 'agent' | 'csi' | 'cert-manager' | SecretStore;
 
-/** What a secrets engine has to deliver. */
-export interface Source {
-  /** `creds` are users that end with their lease. Of `static-creds`, Vault changes the password. */
-  readonly kind: 'kv' | 'creds' | 'static-creds' | 'certificate';
-  readonly mount: string;
-  /** Path in the mount, or role of a certificate. */
-  readonly path: string;
-  readonly fields: readonly string[];
-  /** Certificates only. */
-  readonly certificate?: { readonly names: readonly string[]; readonly ttl: Duration; readonly key: PkiKey };
-}
-
 /** Values from Vault in the pods of a workload, kept up to date. */
-export class Delivery extends Construct {
+export class Delivery extends Construct implements Delivered {
   /** Name of the Kubernetes Secret, or of the volume in memory. */
   readonly secret: string;
   readonly fields: readonly string[];

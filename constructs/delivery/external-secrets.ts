@@ -10,7 +10,7 @@ import { Acl } from '../vault/acl/acl';
 import { checkArgument } from '../vault/arguments';
 import { Workload } from '../vault/workload';
 import { publishedCaName } from '../vault-server/published-ca';
-import type { Delivery, Source } from './delivery';
+import type { Delivered, Source } from './delivered';
 import { apiPath, vaultAddress } from './vault-agent';
 import { vaultNamespace } from './vault-secrets-operator';
 
@@ -76,7 +76,7 @@ export class SecretStore extends Construct {
   }
 
   /** @returns why a delivery cannot work. */
-  mistakesOf({ source, workload }: Delivery): string[] {
+  mistakesOf({ source, workload }: Delivered): string[] {
     const { policyName, grants, namespace } = this.login;
     if (!(this.namespaces ?? [namespace]).includes(workload.namespace)) {
       return [
@@ -109,7 +109,7 @@ function copyOf(
 }
 
 /** Copies a secret into a Kubernetes Secret. */
-export function externalSecretOf({ workload, secret, fields, source }: Delivery, store: SecretStore) {
+export function externalSecretOf({ workload, secret, fields, source }: Delivered, store: SecretStore) {
   const target: Target = {
     name: secret,
     creationPolicy: 'Owner',

@@ -1,7 +1,7 @@
 import type { Workload } from '../vault/workload';
 import { vaultUser } from '../vault-server/names';
 import { publishedCaName } from '../vault-server/published-ca';
-import type { Delivery, Source } from './delivery';
+import type { Delivered, Source } from './delivered';
 
 /** Address of the active node of Vault, inside the cluster. */
 export const vaultAddress = 'https://vault-active.vault.svc:8200';
@@ -17,7 +17,7 @@ const NAME = 'vault-agent';
 const CONFIG = 'agent.json';
 
 /** Folder of the files of a delivery in the pods of its workload. */
-export const folderOf = ({ secret }: Delivery) => `/run/secrets/${secret}`;
+export const folderOf = ({ secret }: Delivered) => `/run/secrets/${secret}`;
 
 /**
  * The official Vault Agent as a native sidecar. The containers of the application start when it has written all files.
@@ -26,7 +26,7 @@ export const folderOf = ({ secret }: Delivery) => `/run/secrets/${secret}`;
  *
  * @see https://developer.hashicorp.com/vault/docs/agent-and-proxy/agent
  */
-export function agentContainer(deliveries: readonly Delivery[], image: string | undefined, securityContext: object) {
+export function agentContainer(deliveries: readonly Delivered[], image: string | undefined, securityContext: object) {
   if (deliveries.length === 0) return [];
   const files = Object.keys(filesOf(deliveries));
   return [
@@ -57,7 +57,7 @@ export const loginSources = ({ login }: Workload) => [
   { configMap: { name: publishedCaName } },
 ];
 
-export function agentVolumes(workload: Workload, deliveries: readonly Delivery[]) {
+export function agentVolumes(workload: Workload, deliveries: readonly Delivered[]) {
   if (deliveries.length === 0) return [];
   const sources = [
     ...loginSources(workload),
@@ -72,7 +72,7 @@ export function agentVolumes(workload: Workload, deliveries: readonly Delivery[]
 }
 
 /** The configuration of the agent, as an annotation of its pod. A change replaces the pods. */
-export function agentAnnotations({ login }: Workload, deliveries: readonly Delivery[]) {
+export function agentAnnotations({ login }: Workload, deliveries: readonly Delivered[]) {
   if (deliveries.length === 0) return {};
   const config = {
     vault: { address: vaultAddress, ca_cert: '/run/vault/ca.crt' },
@@ -99,7 +99,7 @@ export function agentAnnotations({ login }: Workload, deliveries: readonly Deliv
 }
 
 /** Templates by path. All templates with the same request get the same answer, such as one database user. */
-function filesOf(deliveries: readonly Delivery[]): Readonly<Record<string, string>> {
+function filesOf(deliveries: readonly Delivered[]): Readonly<Record<string, string>> {
   const files: Record<string, string> = {};
   const objects: string[] = [];
   for (const delivery of deliveries) {

@@ -15,7 +15,7 @@ import { Duration } from '../vault/duration';
 import { TransitEngine } from '../vault/engines/transit-engine';
 import { Workload } from '../vault/workload';
 import { listenerSecretName } from '../vault-server/listener-certificate';
-import type { Delivery } from './delivery';
+import type { Delivered } from './delivered';
 import { vaultAddress } from './vault-agent';
 
 /** Name of the operator's release and namespace. */
@@ -119,7 +119,7 @@ export class OperatorCache extends Construct {
 }
 
 /** Custom resources that make the operator deliver. */
-export function resourcesOf(delivery: Delivery): readonly CustomResource[] {
+export function resourcesOf(delivery: Delivered): readonly CustomResource[] {
   const { namespace, serviceAccount, login } = delivery.workload;
   return [
     vaultAuth(serviceAccount, {
@@ -132,7 +132,7 @@ export function resourcesOf(delivery: Delivery): readonly CustomResource[] {
   ];
 }
 
-function secretOf({ workload, source, secret, fields, onChange }: Delivery): CustomResource {
+function secretOf({ workload, source, secret, fields, onChange }: Delivered): CustomResource {
   const { mount, path, certificate } = source;
   const common = {
     vaultAuthRef: workload.serviceAccount,

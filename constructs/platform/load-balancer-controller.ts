@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { z } from 'zod';
-import { type OidcProvider, WorkloadIdentity } from '../cluster/workload-identity';
+import { WorkloadIdentity } from '../cluster/workload-identity';
 import {
   accountId,
   eksClusterName,
@@ -14,25 +14,12 @@ import {
 } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
 import { addDependency } from '../terraform/construct-dependencies';
-import { type LocatedChart, locatedChart } from './chart';
+import { locatedChart } from './chart';
 import { ChartRelease } from './chart-release';
+import type { LoadBalancerControllerProps } from './load-balancer-controller-props';
 import { loadBalancerPermissions } from './load-balancer-permissions';
 
-export interface LoadBalancerControllerProps {
-  readonly chart: LocatedChart;
-  readonly namespace: string;
-  readonly accountId: string;
-  readonly region: string;
-  readonly vpcId: string;
-  readonly clusterName: string;
-  readonly oidcProvider: OidcProvider;
-  /** Name of the IAM role that the controller gets. */
-  readonly roleName: string;
-  /** Tags for every load balancer that the controller creates. */
-  readonly tags: Readonly<Record<string, string>>;
-  /** Whether it also creates application load balancers, for Ingresses. @default false */
-  readonly ingresses?: boolean;
-}
+export type { LoadBalancerControllerProps } from './load-balancer-controller-props';
 
 const schema = z.strictObject({
   chart: locatedChart,

@@ -1,5 +1,5 @@
 import type { PolicyStatement } from '../aws/policy';
-import type { LoadBalancerControllerProps } from './load-balancer-controller';
+import type { LoadBalancerControllerProps } from './load-balancer-controller-props';
 
 type Scope = Pick<LoadBalancerControllerProps, 'accountId' | 'region' | 'vpcId' | 'clusterName' | 'ingresses'>;
 

@@ -3,7 +3,7 @@ import { S3BucketLifecycleConfiguration } from '@cdktf/provider-aws/lib/s3-bucke
 import { S3BucketObjectLockConfigurationA } from '@cdktf/provider-aws/lib/s3-bucket-object-lock-configuration';
 import type { Construct } from 'constructs';
 import { addPrivateBucket, attachAfter, type Denial, type PrivateBucket } from '../aws/private-bucket';
-import type { SnapshotStoreProps } from './snapshot-store';
+import type { SnapshotStoreProps } from './snapshot-store-props';
 
 interface LockedBucket extends Omit<SnapshotStoreProps, 'copy'> {
   /** Provider of another region. @default - the stack's own */

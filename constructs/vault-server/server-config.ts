@@ -1,6 +1,6 @@
 import { type HclBlock, type HclBody, toHcl } from './hcl';
 import { folders, loadBalancerPort, podHost, podNames, releaseName } from './names';
-import type { VaultServerProps } from './vault-server';
+import type { VaultServerProps } from './vault-server-props';
 
 export type ServerConfigProps = Pick<VaultServerProps, 'clusterName' | 'namespace' | 'nodes' | 'seal' | 'proxyCidrs'>;
 

@@ -2,7 +2,7 @@ import { listenerSecretName } from './listener-certificate';
 import { folders, podHost, podLabels, releaseName, vaultUser } from './names';
 import { serverConfig } from './server-config';
 import { auditRotation, auditUpload, certificateReloader, securityContext, serverCommand } from './sidecars';
-import type { VaultServerProps } from './vault-server';
+import type { VaultServerProps } from './vault-server-props';
 import type { Probe, ServerValues } from './vault-values';
 
 /** The chart's values for the pods of Vault. Values that are not set here keep the chart's default. */

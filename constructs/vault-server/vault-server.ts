@@ -1,7 +1,7 @@
 import { Token } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
-import { type OidcProvider, WorkloadIdentity } from '../cluster/workload-identity';
+import { WorkloadIdentity } from '../cluster/workload-identity';
 import { shown } from '../explain';
 import {
   accountId,
@@ -17,7 +17,7 @@ import {
   roleName,
   text,
 } from '../formats';
-import { type LocatedChart, locatedChart } from '../platform/chart';
+import { locatedChart } from '../platform/chart';
 import { ChartRelease } from '../platform/chart-release';
 import { checkProps, newId, type PropSchemas } from '../props';
 import { sealPermissions } from '../seal/seal-permissions';
@@ -26,48 +26,10 @@ import { nodeCount, releaseName, vaultClusterName } from './names';
 import { subnetCidrs } from './network-policies';
 import { replacedByChart } from './server-config';
 import { serverValues } from './server-values';
+import type { VaultServerProps } from './vault-server-props';
 import type { VaultValues } from './vault-values';
 
-export interface VaultServerProps {
-  readonly chart: LocatedChart;
-  /** Container image of Vault. The tag starts with a version, for example `2.0.4`. */
-  readonly image: { readonly repository: string; readonly tag: string };
-  readonly namespace: string;
-  /** Name of the Vault cluster for clients and metrics. */
-  readonly clusterName: string;
-  readonly nodes: 3 | 5;
-  readonly memoryMiB: number;
-  readonly cpuMillis: number;
-  /** Size of the data volume of each node. To change it later, resize the volumes by hand: a StatefulSet cannot. */
-  readonly dataGiB: number;
-  /** Size of the audit log's volume of each node. To change it later, resize the volumes by hand: a StatefulSet cannot. */
-  readonly auditGiB: number;
-  /** Folder for audit logs, where the audit volume is mounted. */
-  readonly auditFolder: string;
-  /** Bucket that keeps the audit logs, in the region of the seal. */
-  readonly auditTrail: {
-    readonly bucket: string;
-    /** Key that encrypts the bucket. */
-    readonly keyArn: string;
-    /** Folder in the bucket, without slashes at its ends. */
-    readonly folder: string;
-    /** Image with `aws` and a shell. */
-    readonly awsImage: string;
-  };
-  readonly storageClass: string;
-  readonly priorityClass: string;
-  readonly seal: {
-    readonly region: string;
-    readonly keyArn: string;
-  };
-  readonly oidcProvider: OidcProvider;
-  /** Name of the IAM role that Vault gets. */
-  readonly roleName: string;
-  /** AWS account with the roles that log in to Vault. */
-  readonly accountId: string;
-  /** Blocks of load balancers that pass on the client's address through the PROXY protocol. @default - none */
-  readonly proxyCidrs?: readonly string[];
-}
+export type { VaultServerProps } from './vault-server-props';
 
 /** Versions that need the capability IPC_LOCK, which the pods do not have, and the first version without that need. */
 const fixedVersions: Readonly<Record<string, string>> = {

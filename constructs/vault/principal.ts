@@ -12,7 +12,7 @@ import { type Capability, PolicyDocument } from './acl/policy-document';
 import { CAPABILITIES, type ParameterValue, type PolicyRule } from './acl/rule';
 import { checkArgument, newName } from './arguments';
 import { vaultName } from './formats';
-import { contradiction, Grant } from './grant';
+import { contradiction, GrantTo } from './grant-to';
 
 const BUILT_IN = ['root', 'default', 'default-ceiling', 'response-wrapping', 'control-group'];
 
@@ -47,6 +47,12 @@ const rule = z.strictObject({
   minWrappingTtlSeconds: ttlSeconds,
   maxWrappingTtlSeconds: ttlSeconds,
 } satisfies PropSchemas<GrantedRule>);
+
+/**
+ * A rule that one call added to the policy of a principal. Resources that need the access can wait for it, with `dependsOn` or
+ * `node.addDependency`.
+ */
+export class Grant extends GrantTo<Principal> {}
 
 /**
  * A person, workload or pipeline that logs in to Vault.

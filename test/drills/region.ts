@@ -13,9 +13,9 @@ import { Authority } from '../servers/authority';
 import { awsVariables } from '../servers/moto';
 import { auditDevices, readVault } from '../servers/vault-config';
 import { VaultNodes } from '../servers/vault-nodes';
-import { typeCommands } from './disaster-recovery';
 import { Gate } from './gate';
 import { RegionPods } from './region-pods';
+import { typeCommands } from './type-commands';
 import type { World } from './world';
 
 /** Vault of an environment, in a region that can be lost. */

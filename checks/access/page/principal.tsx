@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { isInEngine } from '../readers';
+import { isInEngine } from '../engine-path';
 import type { AccessReport } from '../report';
 import { changeOf, type Fact, factsIn, type When } from './facts';
 import { linkTo, type PartProps, type Place } from './place';

@@ -1,4 +1,4 @@
-import { isInEngine } from '../readers';
+import { isInEngine } from '../engine-path';
 import type { Access, AccessReport } from '../report';
 import { type ComparedReport, factsIn, type When } from './facts';
 

@@ -1,5 +1,5 @@
 import { Acl, type Policy, type Request } from './acl';
-import type { Finding } from './lint';
+import type { Finding } from './finding';
 import { placeOf } from './lint-names';
 import type { Operation } from './operations';
 import { ANY_SEGMENT, meet } from './overlap';

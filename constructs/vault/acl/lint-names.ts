@@ -1,5 +1,5 @@
 import type { Policy } from './acl';
-import type { Finding } from './lint';
+import type { Finding } from './finding';
 import { ANY_SEGMENT } from './overlap';
 import { patternOf } from './pattern';
 import type { PolicyRule } from './rule';

@@ -1,5 +1,5 @@
 import { Acl, type MergedRule, type Policy } from './acl';
-import type { Finding } from './lint';
+import type { Finding } from './finding';
 import type { Operation } from './operations';
 import { covers, foldersOf, meet, withSlash } from './overlap';
 import { compare } from './pattern';

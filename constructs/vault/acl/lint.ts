@@ -1,32 +1,10 @@
-import { Acl, type Policy, type Request } from './acl';
+import { Acl, type Policy } from './acl';
+import type { Finding } from './finding';
 import { lintMerges } from './lint-merges';
 import { lintNames } from './lint-names';
 import { lintShadows } from './lint-shadows';
 
-type LintId =
-  | 'inner-star'
-  | 'shadowed-deny'
-  | 'shadowing-exact'
-  | 'dead-rule'
-  | 'list-order'
-  | 'wrapping-impossible'
-  | 'narrowing-merge'
-  | 'capitals'
-  | 'root'
-  | 'template-name'
-  | 'template-unknown';
-
-export interface Finding {
-  readonly lint: LintId;
-  readonly policy: string;
-  /** @default - the finding is about the whole policy */
-  readonly path?: string;
-  readonly line?: number;
-  /** What is wrong, and how to fix it. */
-  readonly message: string;
-  /** A request that shows the problem: {@link Acl} decides it in an unexpected way. */
-  readonly witness?: Request;
-}
+export type { Finding } from './finding';
 
 /**
  * Finds likely mistakes in the policies of one token. Vault accepts all of them. A finding is verified by evaluation. Policies without

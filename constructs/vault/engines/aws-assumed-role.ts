@@ -1,11 +1,12 @@
 import { AwsSecretBackendRole } from '@cdktf/provider-vault/lib/aws-secret-backend-role';
+import type { ITerraformDependable } from 'cdktf';
+import type { Construct } from 'constructs';
 import { z } from 'zod';
 import { shown } from '../../explain';
 import { roleArn, tagKey, tagValue } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
 import { checkLifetime, Duration } from '../duration';
 import { durationBetween, listOf } from '../formats';
-import type { AwsEngine } from './aws-engine';
 import { type AwsStatement, awsPolicy, awsStatements } from './aws-policy';
 import { CredentialsRole } from './credentials-role';
 
@@ -48,13 +49,20 @@ const schema = z.strictObject({
   maxTtl: sessionTtl.exactOptional(),
 } satisfies PropSchemas<AwsAssumedRoleProps>);
 
+/** What a role needs from its `AwsEngine`. */
+interface EngineOfRole extends Construct {
+  readonly path: string;
+  readonly maxTtl: Duration;
+  readonly mount: ITerraformDependable;
+}
+
 /**
  * Sessions of IAM roles. They expire, and can be neither renewed nor revoked, so keep them short.
  *
  * @see https://docs.aws.amazon.com/STS/latest/APIReference/API_AssumeRole.html
  */
 export class AwsAssumedRole extends CredentialsRole {
-  constructor(engine: AwsEngine, name: string, props: AwsAssumedRoleProps) {
+  constructor(engine: EngineOfRole, name: string, props: AwsAssumedRoleProps) {
     super(engine, name, `${engine.path}/creds/${name}`);
     checkProps(this, schema, props);
     checkLifetime(this, props, [`the maximum of '${engine.path}/'`, engine.maxTtl]);

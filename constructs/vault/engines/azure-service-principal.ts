@@ -1,11 +1,12 @@
 import { AzureSecretBackendRole } from '@cdktf/provider-vault/lib/azure-secret-backend-role';
+import type { ITerraformDependable } from 'cdktf';
+import type { Construct } from 'constructs';
 import { z } from 'zod';
 import { text } from '../../formats';
 import { checkProps, type PropSchemas } from '../../props';
 import { checkArgument } from '../arguments';
 import { checkLifetime, type Duration } from '../duration';
 import { leaseTtl, listOf } from '../formats';
-import type { AzureEngine } from './azure-engine';
 import { CredentialsRole } from './credentials-role';
 
 interface AzureRoleAssignment {
@@ -40,9 +41,18 @@ const schema = z.strictObject({
   maxTtl: leaseTtl.exactOptional(),
 } satisfies PropSchemas<AzureServicePrincipalProps>);
 
+/** What a role needs from its `AzureEngine`. */
+interface EngineOfRole extends Construct {
+  readonly path: string;
+  readonly subscriptionId: string;
+  readonly rootIsSeeded: boolean;
+  readonly maxTtl: Duration;
+  readonly mount: ITerraformDependable;
+}
+
 /** Azure service principals that exist as long as their lease. Grants work before {@link AzureEngineProps.rootIsSeeded} is true. */
 export class AzureServicePrincipal extends CredentialsRole {
-  constructor(engine: AzureEngine, name: string, props: AzureServicePrincipalProps) {
+  constructor(engine: EngineOfRole, name: string, props: AzureServicePrincipalProps) {
     super(engine, name, `${engine.path}/creds/${name}`);
     checkProps(this, schema, props);
     const groups = `/subscriptions/${engine.subscriptionId}/resourceGroups/`;

@@ -1,7 +1,7 @@
 import { Delivery, type DeliveryProps } from '../../delivery/delivery';
 import type { Workload } from '../workload';
+import type { ConnectionOfRole } from './connection-of-role';
 import { CredentialsRole } from './credentials-role';
-import type { DatabaseConnection } from './database-connection';
 import type { Database } from './databases/statements';
 
 /** A role that returns the name and password of a database user. */
@@ -10,7 +10,7 @@ export abstract class DatabaseCredentials extends CredentialsRole {
 
   /** @param kind Folder of the role in the API: Vault creates users in `creds`, and changes passwords in `static-creds`. */
   protected constructor(
-    connection: DatabaseConnection<Database>,
+    connection: ConnectionOfRole<Database>,
     name: string,
     private readonly kind: 'creds' | 'static-creds',
   ) {

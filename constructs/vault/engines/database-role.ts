@@ -4,7 +4,7 @@ import { checkProps, type PropSchemas } from '../../props';
 import { checkArgument } from '../arguments';
 import { checkLifetime, type Duration } from '../duration';
 import { leaseTtl } from '../formats';
-import type { DatabaseConnection } from './database-connection';
+import type { ConnectionOfRole } from './connection-of-role';
 import { DatabaseCredentials } from './database-credentials';
 import { type Database, Statements } from './databases/statements';
 
@@ -27,7 +27,7 @@ const schema = z.strictObject({
 
 /** Database users that exist as long as their lease. */
 export class DatabaseRole<D extends Database> extends DatabaseCredentials {
-  constructor(connection: DatabaseConnection<D>, name: string, props: DatabaseRoleProps<D>) {
+  constructor(connection: ConnectionOfRole<D>, name: string, props: DatabaseRoleProps<D>) {
     const { engine } = connection;
     super(connection, name, 'creds');
     checkProps(this, schema, props);
@@ -50,7 +50,7 @@ export class DatabaseRole<D extends Database> extends DatabaseCredentials {
   }
 }
 
-function writtenFor({ database, props: { username } }: DatabaseConnection<Database>) {
+function writtenFor({ database, props: { username } }: ConnectionOfRole<Database>) {
   const account = new RegExp(`(?<![\\w-])(?<!\\b(?:DATABASE|SCHEMA)\\s+")${username.replace(/\W/g, '\\$&')}(?![\\w-])`);
   return z
     .custom<Statements<Database>>()

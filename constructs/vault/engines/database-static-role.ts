@@ -8,7 +8,7 @@ import { UserError } from '../../user-error';
 import { checkArgument } from '../arguments';
 import { Duration } from '../duration';
 import { durationBetween } from '../formats';
-import type { DatabaseConnection } from './database-connection';
+import type { ConnectionOfRole } from './connection-of-role';
 import { DatabaseCredentials } from './database-credentials';
 import { account } from './databases/accounts';
 import type { Database } from './databases/statements';
@@ -45,7 +45,7 @@ const schema = z.strictObject({
 export class DatabaseStaticRole extends DatabaseCredentials {
   private readonly username: string;
 
-  constructor(connection: DatabaseConnection<Database>, name: string, props: DatabaseStaticRoleProps) {
+  constructor(connection: ConnectionOfRole<Database>, name: string, props: DatabaseStaticRoleProps) {
     const { engine } = connection;
     super(connection, name, 'static-creds');
     checkProps(this, schema, props);

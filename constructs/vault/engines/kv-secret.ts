@@ -14,7 +14,6 @@ import type { Grant } from '../grant';
 import { grant, type Principal } from '../principal';
 import { type Stage, stages } from '../stage';
 import type { Workload } from '../workload';
-import type { KvEngine } from './kv-engine';
 import { type KvField, type KvFields, parseField, printFields } from './kv-field';
 
 /** Longest rotation of each class. */
@@ -104,6 +103,12 @@ const secretPath = vaultPath.refine((path) => !/^(data|metadata|delete|undelete|
   error: ({ input }) => `'${input}' begins as a path of the API does. Leave out ${String(input).split('/', 1)}/.`,
 });
 
+/** What a secret needs from its `KvEngine`. */
+interface EngineOfSecret extends Construct {
+  readonly path: string;
+  readonly maxVersions: number;
+}
+
 /**
  * A secret, declared without its values. Grants, delivery, reports and `strongroom seed` refer to the declaration instead of a path.
  *
@@ -116,7 +121,7 @@ export class KvSecret<Fields extends KvFields = KvFields> extends Construct {
   readonly metadataPath: string;
 
   constructor(
-    private readonly engine: KvEngine,
+    private readonly engine: EngineOfSecret,
     private readonly path: string,
     props: KvSecretProps<Fields>,
   ) {

@@ -9,28 +9,12 @@ import { text } from '../../formats';
 import type { PropSchemas } from '../../props';
 import { Duration } from '../duration';
 import { certificates, durationBetween, listOf } from '../formats';
-import { keyArguments, type PkiKey, pkiKey } from './pki-key';
+import type { PkiGenerationSettings } from './pki-generation-settings';
+import { keyArguments, pkiKey } from './pki-key';
 import { authorityName, commonName, type PkiMount } from './pki-mount';
 import type { PkiSigner } from './pki-signer';
 
-export interface PkiGenerationSettings {
-  /** Name of the issuer and its key in Vault, for example `int-2026a`. */
-  readonly name: string;
-  readonly commonName: string;
-  /** Lifetime of the authority: usually six months to two years. Add the next generation one certificate's lifetime before the end. */
-  readonly ttl: Duration;
-  /** @default 'ec-384' */
-  readonly key?: PkiKey;
-  /**
-   * Domains to which the certificate limits the authority, whatever a role allows. With a {@link PkiExternalRoot}, its operator must add
-   * them when signing. @default - any domain
-   */
-  readonly permittedDnsDomains?: readonly string[];
-  /** Certificate in PEM, without its chain. Only with a {@link PkiExternalRoot}. @default - nobody has signed the request yet */
-  readonly signedCertificate?: string;
-  /** Whether the authority only signs revocations, and no more certificates. @default false */
-  readonly retired?: boolean;
-}
+export type { PkiGenerationSettings } from './pki-generation-settings';
 
 const LABEL = /[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?/.source;
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { PkiSecretBackendRole } from '@cdktf/provider-vault/lib/pki-secret-backend-role';
+import type { ITerraformDependable } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { CertificateSigner } from '../../delivery/cert-manager';
@@ -13,8 +14,9 @@ import { durationBetween, listOf } from '../formats';
 import type { Grant } from '../grant';
 import { grant, type Principal } from '../principal';
 import type { Workload } from '../workload';
+import type { PkiAcme } from './pki-acme';
 import { dnsName } from './pki-generation';
-import type { PkiIntermediate } from './pki-intermediate';
+import type { PkiGenerationSettings } from './pki-generation-settings';
 import { keyArguments, type PkiKey, pkiKey } from './pki-key';
 
 export interface PkiRoleProps {
@@ -90,10 +92,19 @@ const schema = z
 /** Certificates from this lifetime on are stored, so that they can be revoked by serial number. */
 const STORED_FROM = Duration.days(30);
 
+/** What a role needs from its `PkiIntermediate`. */
+interface EngineOfRole extends Construct {
+  readonly path: string;
+  readonly signing: PkiGenerationSettings;
+  readonly defaultIssuer: ITerraformDependable | undefined;
+  readonly allowsAcme: boolean;
+  readonly acme: PkiAcme | undefined;
+}
+
 /** A role for certificates. Use one role for each workload: a client with a grant can get a certificate for every name of the role. */
 export class PkiRole extends Construct {
   constructor(
-    private readonly engine: PkiIntermediate,
+    private readonly engine: EngineOfRole,
     private readonly name: string,
     private readonly props: PkiRoleProps,
   ) {
@@ -175,7 +186,7 @@ export class PkiRole extends Construct {
   }
 
   /** Refuses a role for which Vault would refuse every request. */
-  private checkAgainst({ path, signing, allowsAcme }: PkiIntermediate): void {
+  private checkAgainst({ path, signing, allowsAcme }: EngineOfRole): void {
     const { names = [], subdomainsOf = [], acme } = this.props;
     if (acme && !allowsAcme)
       throw new UserError(`${this.node.path}: acme: '${path}' has no ACME. Set acme on its PkiIntermediate.`);

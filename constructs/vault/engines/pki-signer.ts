@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import { z } from 'zod';
 import { shown } from '../../explain';
 import type { Duration } from '../duration';
-import type { PkiGenerationSettings } from './pki-generation';
+import type { PkiGenerationSettings } from './pki-generation-settings';
 
 /** A root authority that signs the intermediate authorities of a mount: {@link PkiRoot} or {@link PkiExternalRoot}. */
 export interface PkiSigner {

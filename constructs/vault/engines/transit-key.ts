@@ -1,4 +1,5 @@
 import { TransitSecretBackendKey } from '@cdktf/provider-vault/lib/transit-secret-backend-key';
+import type { ITerraformDependable } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { checkProps, type PropSchemas } from '../../props';
@@ -8,7 +9,6 @@ import { Duration } from '../duration';
 import { durationBetween } from '../formats';
 import type { Grant } from '../grant';
 import { grant, type Principal } from '../principal';
-import type { TransitEngine } from './transit-engine';
 
 type Ability = 'encrypt' | 'sign';
 
@@ -42,12 +42,18 @@ const schema = z.strictObject({
   minDecryptionVersion: z.int().min(1).exactOptional(),
 } satisfies PropSchemas<TransitKeyProps>);
 
+/** What a key needs from its `TransitEngine`. */
+interface EngineOfKey extends Construct {
+  readonly path: string;
+  readonly mount: ITerraformDependable;
+}
+
 /** A key that encrypts or signs for clients. Nobody can export or delete it, because its data is lost without it. */
 export class TransitKey extends Construct {
   private readonly abilities: readonly Ability[];
 
   constructor(
-    private readonly engine: TransitEngine,
+    private readonly engine: EngineOfKey,
     private readonly name: string,
     props: TransitKeyProps,
   ) {

@@ -4,10 +4,14 @@ import { gunzipSync } from 'node:zlib';
 import { regionFolder } from '../../../region/namespaces';
 import { platform } from '../../../stacks/names';
 import type { AuditDevice } from '../../servers/vault-config';
-import type { RegionRun } from './region-run';
+
+interface Cluster {
+  vaultPod(isLeader: boolean): Promise<string>;
+  kubectl(...args: string[]): Promise<string>;
+}
 
 /** Returns what an audit device has written on the leader. */
-export async function auditLogOf(run: RegionRun, { options }: AuditDevice): Promise<string> {
+export async function auditLogOf(run: Cluster, { options }: AuditDevice): Promise<string> {
   const leader = await run.vaultPod(true);
   if (options.file_path === 'stdout') return containerLog(leader);
   // Closed logs move from here to uploaded/. The newest is read first, so that none is missed.

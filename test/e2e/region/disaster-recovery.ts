@@ -1,5 +1,6 @@
 import type { ListrTask } from 'listr2';
-import { blocksOf, typeCommands } from '../../drills/disaster-recovery';
+import { blocksOf } from '../../drills/disaster-recovery';
+import { typeCommands } from '../../drills/type-commands';
 import type { Results } from '../results';
 import { untilHealthy } from './nodes';
 import type { RegionRun } from './region-run';

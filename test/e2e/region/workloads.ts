@@ -4,7 +4,7 @@ import { poll } from '../../../cli/poll';
 import { releaseName } from '../../../constructs/vault-server/names';
 import { platform } from '../../../stacks/names';
 import { blocks } from '../../../synth/terraform-json';
-import { typeCommands } from '../../drills/disaster-recovery';
+import { typeCommands } from '../../drills/type-commands';
 import type { Results } from '../results';
 import { tryConnections } from './connections';
 import { untilHealthy } from './nodes';
