@@ -11,6 +11,13 @@ export function* conflicts(one: Environment, before: readonly Environment[]): It
       yield ['name', `'${one.name}' is already the name of another environment. Use another one.`];
       continue;
     }
+    const [short, long] = [one.name, other.name].sort((a, b) => a.length - b.length);
+    if (long!.startsWith(`${short}-`)) {
+      yield [
+        'name',
+        `The names of the stacks, roles and buckets of '${long}' would begin like those of '${short}', whose CI could change them. Use a name that differs earlier.`,
+      ];
+    }
     if (overlap(one.network.cidr, other.network.cidr)) {
       yield [
         'network.cidr',
@@ -35,6 +42,7 @@ export function* conflicts(one: Environment, before: readonly Environment[]): It
 
 function* shared(one: Environment, other: Environment): Iterable<Mistake> {
   const confirmed = new Set([...(one.sharesWith[other.name] ?? []), ...(other.sharesWith[one.name] ?? [])]);
+  const key = other.name.includes('-') ? `'${other.name}'` : other.name;
   // An environment that recovers another uses its account.
   if ([one, other].some(({ seal }) => seal.replicaOf)) confirmed.add('account');
   for (const [what, field, value] of inCommon(one, other)) {
@@ -43,7 +51,7 @@ function* shared(one: Environment, other: Environment): Iterable<Mistake> {
     if (value.startsWith('arn:') && !confirmed.has('account')) continue;
     yield [
       field,
-      `'${value}' is also in use by '${other.name}'. ${CONSEQUENCES[what]} Use another one, or confirm it: sharesWith: { ${other.name}: ['${what}'] }.`,
+      `'${value}' is also in use by '${other.name}'. ${CONSEQUENCES[what]} Use another one, or confirm it: sharesWith: { ${key}: ['${what}'] }.`,
     ];
   }
 }

@@ -10,9 +10,10 @@ export function keyName(form: RegExp, rule: string) {
   });
 }
 
+/** The name is part of the names of buckets and roles, and the permissions boundary repeats it. Their limits set its length. */
 export const environmentName = keyName(
-  /^[a-z][a-z0-9]{1,11}$/,
-  'a name for an environment. Use 2 to 12 lower-case letters and digits, starting with a letter.',
+  /^(?=.{2,12}$)[a-z][a-z0-9]*(-[a-z0-9]+)*$/,
+  'a name for an environment. Use 2 to 12 lower-case letters, digits and single hyphens between them, starting with a letter.',
 );
 
 /** A name in another system, for which a blank at the end would be part of it. */

@@ -55,7 +55,11 @@ export class RoleBoundary extends Construct {
   constructor(scope: Construct, id: string, props: RoleBoundaryProps) {
     super(scope, newId(scope, id));
     checkProps(this, schema, props);
-    const policy = policyJson(...boundary(props, boundaryArn(props)));
+    const statements = boundary(props, boundaryArn(props));
+    const named = policyJson(...statements);
+    // The IDs of denials only help to read errors. Long names need their room.
+    const policy =
+      named.length > LONGEST_POLICY ? policyJson(...statements.map((one) => ({ ...one, Sid: undefined }))) : named;
     if (policy.length > LONGEST_POLICY) {
       throw new UserError(
         `${this.node.path}: assumableRoles: The policy has ${policy.length} characters, and IAM allows ${LONGEST_POLICY}. ` +
