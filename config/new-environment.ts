@@ -5,9 +5,11 @@ import { overlap, subnetOf } from '../constructs/network/cidr';
 import { UserError } from '../constructs/user-error';
 import { people } from '../policies/names';
 import type { Environment, EnvironmentInput } from './environment';
+import { isExample } from './placeholders';
 import { type Project, readEnvironments } from './project';
 import { parseEnvironment } from './read-environment';
 import { inCommon } from './relations/sharing';
+import { keyOfTag } from './schema/tags';
 
 const sizes = {
   small: {
@@ -36,6 +38,10 @@ const choices = z.object({
   size: z.enum(Object.keys(sizes) as [keyof typeof sizes, ...(keyof typeof sizes)[]]),
   logins: z.enum(['sso', 'iam']),
   alerts: slackChannel,
+  threshold: z
+    .string()
+    .regex(/^[1-9]\d{0,2}$/, { error: ({ input }) => `'${input}' is not a number of holders. Write it as 3.` })
+    .optional(),
   holders: z
     .string()
     .regex(/^[^\s=,]+(=[^=,]+)?(,\s*[^\s=,]+(=[^=,]+)?)*$/, {
@@ -63,6 +69,10 @@ export interface Answers {
   readonly alerts: string;
   /** Asked for only if no other environment has one. */
   readonly costCentre: string;
+  /** Number of holders who have to act together. @default - more than half of them; at least 2, and in production 3 */
+  readonly threshold?: string;
+  /** Region that gets a replica of the unseal key and copies of snapshots. @default - none */
+  readonly recoveryRegion?: string;
 }
 
 /** Proposals for answers that others can also have, and a range that nobody has. */
@@ -74,15 +84,25 @@ export function proposals(existing: readonly Environment[]): Partial<Answers> {
   const free = Array.from({ length: 256 }, (_, index) => subnetOf('10.0.0.0/8', 8, index)).find(
     (block) => !taken.some((other) => overlap(block, other)),
   );
-  const { region, tags } = existing.find(({ disposable }) => !disposable) ?? {};
-  const costCentre = tags?.['cost-centre'];
+  const { region } = existing.find(({ disposable }) => !disposable) ?? {};
   return {
     ...(region && { region }),
     ...(free && { cidr: free }),
     ...{ size: 'small', logins: 'sso', holders: 'ann,ben,cleo,dan,eve', alerts: 'platform-alerts' },
     ...(existing.length > 0 && existing.every(({ logins }) => !logins.oidc) && { logins: 'iam' }),
-    ...(costCentre && { costCentre }),
+    costCentre: costCentreOf(existing)?.value ?? 'example-cost-centre',
   };
+}
+
+/** Returns the tag with the cost centre of the first environment that is in use. One in an example account is not. */
+export function costCentreOf(existing: readonly Environment[]): { key: string; value: string; of: string } | undefined {
+  return existing
+    .filter(({ disposable, account }) => !disposable && !isExample(account))
+    .map(({ name, tags }) => {
+      const key = keyOfTag(tags, 'cost-centre');
+      return { key, value: tags[key]!, of: name };
+    })
+    .find(({ value }) => !isExample(value));
 }
 
 /**
@@ -94,7 +114,7 @@ export function newEnvironment(answers: Answers, project: Project) {
   const existing = project.environments;
   const mistakes = mistakesIn(choices, answers);
   if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
-  const own = inputFrom(answers);
+  const own = inputFrom(answers, costCentreOf(existing)?.key ?? 'cost-centre');
   const environment = parseEnvironment(own, project);
   const shared = existing.flatMap((other) => {
     const kinds = new Set(inCommon(environment, other).map(([what]) => what));
@@ -104,8 +124,9 @@ export function newEnvironment(answers: Answers, project: Project) {
   return { input, environment: readEnvironments([...existing, input], project).at(-1)! };
 }
 
-function inputFrom({ name, account, region, cidr, costCentre, ...answers }: Answers): EnvironmentInput {
-  const { size, logins, alerts, holders } = choices.parse(answers);
+function inputFrom(answers: Answers, costCentreTag: string): EnvironmentInput {
+  const { name, account, region, cidr, costCentre, recoveryRegion } = answers;
+  const { size, logins, alerts, holders, threshold } = choices.parse(answers);
   const { stages, nat, general, vault } = sizes[size];
   const shares = holders.split(',').map((one) => one.trim().split('='));
   const fingerprints = shares.map(([holder = '', key], index) => [
@@ -118,8 +139,9 @@ function inputFrom({ name, account, region, cidr, costCentre, ...answers }: Answ
     ...(size === 'production' && { production: true }),
     network: { cidr, nat },
     cluster: { nodeGroups: { general: { ...general, instanceTypes: [...general.instanceTypes] } } },
+    ...(recoveryRegion !== undefined && { seal: { recoveryRegion } }),
     recovery: {
-      threshold: Math.max(size === 'production' ? 3 : 2, Math.floor(shares.length / 2) + 1),
+      threshold: threshold === undefined ? majorityOf(shares.length, size === 'production') : Number(threshold),
       holders: Object.fromEntries(fingerprints),
     },
     vault,
@@ -127,8 +149,17 @@ function inputFrom({ name, account, region, cidr, costCentre, ...answers }: Answ
     ...(logins === 'iam' && {
       logins: { github: {}, roleArns: Object.fromEntries(people.map((persona) => [persona, role(persona)])) },
     }),
-    tags: { 'cost-centre': costCentre },
+    tags: { [costCentreTag]: costCentre },
   };
+}
+
+/** @throws UserError if no threshold is safe for so few holders. */
+function majorityOf(holders: number, production: boolean): number {
+  const [threshold, fewest, why] = production
+    ? [3, 4, 'In production, 3 must act together, also when one holder is absent.']
+    : [2, 2, 'One holder must not be able to act alone.'];
+  if (holders < fewest) throw new UserError(`holders: Name at least ${fewest} holders, not ${holders}. ${why}`);
+  return Math.max(threshold, Math.floor(holders / 2) + 1);
 }
 
 /** A fingerprint that `preflight` reports as an example. */

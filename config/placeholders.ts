@@ -8,6 +8,7 @@ const examples: readonly (readonly [example: RegExp, instead: string])[] = [
   [/^([\dA-F]{2})\1{19}$/, "Write the fingerprint of the holder's OpenPGP key."],
   [/[./]example(\.(com|net|org))?(:\d+)?(\/|$)/, 'Write a name that your DNS has.'],
   [/:certificate\/0{8}-/, 'Write the ARN of a certificate in AWS Certificate Manager.'],
+  [/^example-cost-centre$/, 'Write the cost centre that pays for this environment.'],
   [/^700100200$/, 'Write the number that `gh api repos/OWNER/NAME --jq .id` prints for your repository.'],
   [/^strongroom-example\//, 'Write a workflow of your own, or set logins.github to undefined.'],
 ];

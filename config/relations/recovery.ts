@@ -31,7 +31,7 @@ export function* recoveryMistakes({ disposable, production, recovery, seal }: En
   } else if (production && (threshold < 3 || threshold === holders.length)) {
     yield [
       'recovery.threshold',
-      `${threshold} of ${holders.length} is not safe for production. Use at least 3, and more holders than that.`,
+      `${threshold} of ${holders.length} is not safe for production. Use a threshold of at least 3, and at least ${Math.max(threshold, 3) + 1} holders.`,
     ];
   }
   for (const [index, [name, { fingerprint }]] of holders.entries()) {

@@ -1,5 +1,5 @@
 import type { Environment } from '../environment';
-import { requiredTags } from '../schema/tags';
+import { keyOfTag, requiredTags } from '../schema/tags';
 import type { Mistake } from './mistake';
 
 /** AWS allows 50 tags on a resource. Constructs, EKS and controllers in the cluster add their own. */
@@ -7,8 +7,12 @@ const MOST = 40;
 
 export function* tagMistakes({ name, tags }: Environment): Iterable<Mistake> {
   const keys = Object.keys(tags);
-  const missing = requiredTags.find((key) => tags[key] === undefined);
-  if (missing) yield ['tags', `'${missing}' is missing. Every environment has this tag.`];
+  const missing = requiredTags.find((key) => tags[keyOfTag(tags, key)] === undefined);
+  if (missing)
+    yield [
+      'tags',
+      `'${missing}' is missing. Every environment has this tag. You can also spell it CostCenter or cost_center.`,
+    ];
   if (tags['environment'] !== name) {
     yield [
       'tags.environment',

@@ -5,6 +5,12 @@ import { tagKey, tagValue } from '../../constructs/formats';
 /** Tags that every environment has. */
 export const requiredTags = ['owner', 'environment', 'cost-centre'] as const;
 
+/** Returns the key under which `tags` has a required tag. A company can keep its own spelling of the cost centre, such as `CostCenter`. */
+export function keyOfTag(tags: object, tag: (typeof requiredTags)[number]): string {
+  const spelt = tag === 'cost-centre' && Object.keys(tags).find((key) => /^cost[-_ ]?cent(re|er)$/i.test(key));
+  return spelt || tag;
+}
+
 /** Constructs, EKS and controllers in the cluster write these keys. */
 const RESERVED = /^(Name$|CSIVolumeName$|eks:|([\w-]+\.)*(kubernetes\.io|k8s\.io|k8s\.aws|aws\.com)\/)/i;
 

@@ -1,20 +1,21 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { completed, filesOf } from '../../cli/env-new';
+import { checkStacks } from '../../checks/guardrails/check';
+import { completed } from '../../cli/env-answers';
+import { environmentSource } from '../../cli/source-text';
 import { newEnvironment } from '../../config/new-environment';
-import { placeholdersIn } from '../../config/placeholders';
-import { restoreAfterEach } from '../conditions';
-import { loadEnvironments } from '../example/project';
+import { placeholdersIn, refusePlaceholders } from '../../config/placeholders';
+import { readEnvironments } from '../../config/project';
+import { synthesize } from '../../synth/synthesize';
+import { example } from '../example/project';
+import { smallEnvironment } from '../stacks/small-project';
 
-restoreAfterEach();
-
-const existing = loadEnvironments();
 const holders = ['ann', 'ben', 'cleo', 'dan']
   .map((name, index) => `${name}=${`9${index}0`.repeat(14).slice(2)}`)
   .join();
-const given = { name: 'fresh', account: '987654321098', holders, alerts: 'on-call' };
+const given = { name: 'fresh', account: '987654321099', holders, alerts: 'on-call' };
 
 test.each([
   ['small', 'sso'],
@@ -24,85 +25,108 @@ test.each([
 ])(
   'the file of a %s environment with %s logins is valid beside all others, and its stacks have no findings',
   async (size, logins) => {
-    const answers = await completed({ ...given, size, logins }, existing);
-    const source = filesOf(answers, existing).get('environments/fresh.ts')!;
-    const written = new Function(`return ${source.split('fresh = ')[1]!.split(' satisfies')[0]}`)();
+    const { input } = newEnvironment(await completed({ ...given, size, logins }, example), example);
+    const written = new Function(`return ${environmentSource(input).split('fresh = ')[1]!.split(' satisfies')[0]}`)();
     expect(written.sharesWith).toBeUndefined();
-    expect(loadEnvironments([...existing, written]).at(-1)).toMatchObject({
+    const environments = readEnvironments([...example.environments, written], example);
+    expect(environments.at(-1)).toMatchObject({
       account: given.account,
       monitoring: { routes: { critical: { slack: 'on-call' } } },
       production: size === 'production',
     });
+    const { stacks } = synthesize({ project: example, environments, environment: 'fresh' });
+    expect(checkStacks(stacks, example).findings).toEqual([]);
   },
 );
 
-test('a person answers eight questions at most, and a wrong answer is asked for again', async () => {
+test('a person answers nine questions at most, and a wrong answer is asked for again', async () => {
   const asked: string[] = [];
-  const answers = ['Fresh', 'dev', 'fresh', '4444', given.account, '', '', 'huge', '', '', holders, 'on-call'];
+  const answers = ['Fresh', 'dev', 'fresh', '4444', given.account, '', '', 'huge', '', '', holders, 'on-call', '42'];
   const refused = jest.spyOn(console, 'error').mockImplementation(() => {});
-  const result = await completed({}, existing, async (question) => {
-    asked.push(question);
-    return answers.shift()!;
+  try {
+    const result = await completed({}, example, async (question) => {
+      asked.push(question);
+      return answers.shift()!;
+    });
+    expect(result).toMatchObject({ ...given, size: 'small', logins: 'sso', costCentre: '42' });
+    expect(new Set(asked).size).toBeLessThanOrEqual(9);
+    expect(refused).toHaveBeenCalledTimes(4);
+  } finally {
+    refused.mockRestore();
+  }
+});
+
+test('options are not refused for the proposal of a question that is still to come', async () => {
+  const options = { name: 'fresh', account: given.account, threshold: '6', recoveryRegion: 'ap-southeast-1' };
+  const answers = await completed(options, example, async (question) => {
+    if (question.startsWith('Holders')) return 'a,b,c,d,e,f,g';
+    return question.startsWith('Region') ? 'eu-central-1' : '';
   });
-  expect(result).toMatchObject({ ...given, size: 'small', logins: 'sso' });
-  expect(new Set(asked).size).toBeLessThanOrEqual(8);
-  expect(refused).toHaveBeenCalledTimes(4);
+  expect(newEnvironment(answers, example).input).toMatchObject({
+    recovery: { threshold: 6 },
+    seal: { recoveryRegion: 'ap-southeast-1' },
+  });
 });
 
 test('without a terminal, an answer that has no proposal is required', async () => {
-  await expect(completed({ name: 'fresh' }, existing)).rejects.toThrow('Give it as --account');
+  await expect(completed({ name: 'fresh' }, example)).rejects.toThrow('Give it as --account');
 });
 
 test.each(['small', 'medium', 'production'])(
   'with an account, the proposals are enough for a %s environment; its example values are for preflight to report',
   async (size) => {
-    const { environment } = newEnvironment(
-      await completed({ name: 'fresh', account: given.account, size }, existing),
-      existing,
+    const answers = await completed({ name: 'fresh', account: given.account, size }, example);
+    const { environment } = newEnvironment(answers, example);
+    const places = placeholdersIn(environment, example.organization).map(({ place }) => place);
+    expect(places.filter((place) => place.includes('recovery.holders'))).toHaveLength(5);
+    expect(() => refusePlaceholders(environment, example.organization)).toThrow(
+      "fresh: tags.cost-centre: 'example-cost-centre' is an example.",
     );
-    expect(placeholdersIn(environment).filter(({ place }) => place.includes('recovery.holders'))).toHaveLength(5);
   },
 );
 
 test('with an account, the proposals are enough for a second new environment too', async () => {
-  const { environment } = newEnvironment(await completed({ name: 'qa', account: given.account }, existing), existing);
-  await completed({ name: 'uat', account: '987654321099' }, [...existing, environment]);
+  const { environment } = newEnvironment(await completed({ name: 'qa', account: given.account }, example), example);
+  const project = { ...example, environments: [...example.environments, environment] };
+  expect(await completed({ name: 'uat', account: '987654321097' }, project)).toMatchObject({ name: 'uat' });
 });
 
-describe('in a clone', () => {
-  const clone = mkdtempSync(join(tmpdir(), 'strongroom-env-new-'));
-  afterAll(() => rmSync(clone, { recursive: true }));
+test('in a subfolder of a project, the command writes formatted files into its root, and updates the generated ones', () => {
+  const root = mkdtempSync(join(tmpdir(), 'strongroom-env-new-'));
+  const folder = join(root, 'notes');
   const run = (...args: readonly string[]) =>
-    spawnSync(process.execPath, ['cli/bin.js', ...args], { cwd: clone, encoding: 'utf8', input: '' });
+    spawnSync(process.execPath, [resolve('cli/bin.js'), 'env', 'new', ...args], { cwd: folder, encoding: 'utf8' });
+  const read = (path: string) => readFileSync(join(root, path), 'utf8');
+  try {
+    for (const one of [folder, join(root, 'environments')]) mkdirSync(one);
+    const files = {
+      'strongroom.config.ts': `import { environments } from './environments';\nexport default { environments, organization: ${JSON.stringify(example.organization)} };`,
+      'environments/index.ts': "import { qa } from './qa';\n\nconst all = [qa];\n\nexport { all as environments };\n",
+      'environments/qa.ts': `export const qa = ${JSON.stringify({ ...smallEnvironment, tags: { CostCenter: '42' } })};`,
+      'notes/answers.yaml': `account: 098765432109\nsize: production\nholders: >-\n  ${holders.replaceAll(',', ',\n  ')}\n`,
+    };
+    for (const [path, text] of Object.entries(files)) writeFileSync(join(root, path), text);
 
-  test('the command adds two files and a line, changes nothing else, and the environment can be synthesized', () => {
-    const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { encoding: 'utf8' })
-      .trim()
-      .split('\n');
-    const kept = files.filter((file) => !/^(test|bench)\//.test(file) && existsSync(file));
-    for (const file of kept) cpSync(file, join(clone, file));
-    symlinkSync(resolve('node_modules'), join(clone, 'node_modules'));
-    const answers = `account: 098765432109\nholders: >-\n  ${holders.replaceAll(',', ',\n  ')}\ncost-centre: cc-1\n`;
-    writeFileSync(join(clone, 'answers.yaml'), answers);
-    const options = ['--from', 'answers.yaml'];
-    const { status, stdout, stderr } = run('env', 'new', 'fresh', ...options);
+    const { status, stdout, stderr } = run('acme-prod', '--from', 'answers.yaml');
     expect([status, stderr]).toEqual([0, '']);
-    expect(stdout).toMatch(/^\d+ example values left\. To list them: npx strongroom preflight fresh$/m);
-    expect(stdout).toContain(
-      'npx strongroom preflight fresh\n  npx strongroom bootstrap fresh\n  npx strongroom apply fresh',
+    expect(stdout).toContain("The cost centre is '42', as in qa.\nThere is no recovery region.");
+    expect(stdout).toMatch(/^\d+ example values left\. To list them: npx strongroom preflight acme-prod$/m);
+    expect(readdirSync(folder)).toEqual(['answers.yaml']);
+    expect(read('environments/index.ts')).toContain('const all = [qa, acmeProd];');
+    expect(read('environments/acme-prod.ts')).toMatch(/account: '098765432109'.*tags: \{ CostCenter: '42' \}/s);
+    expect(read('docs/access/acme-prod.md')).toContain('ci-apply');
+    for (const path of ['environments/index.ts', 'environments/acme-prod.ts']) {
+      const biome = [require.resolve('@biomejs/biome/bin/biome'), 'check', '--write', `--stdin-file-path=${path}`];
+      expect(execFileSync(process.execPath, biome, { input: read(path), encoding: 'utf8' })).toBe(read(path));
+    }
+
+    const second = ['acme-dev', '--from', 'answers.yaml', '--account', '987654321099'];
+    expect(run(...second).stderr).toBe(
+      "holders: also in use by 'acme-prod'. The same holder could help to take over both.\nUse others, or confirm it with --yes.\n",
     );
-    expect(kept.filter((file) => readFileSync(file, 'utf8') !== readFileSync(join(clone, file), 'utf8'))).toEqual([
-      'environments/index.ts',
-    ]);
-    expect(readFileSync(join(clone, 'environments/fresh.ts'), 'utf8')).toContain("account: '098765432109'");
-    expect(run('access', '--check')).toMatchObject({ status: 0, stdout: 'Nothing changed.\n' });
-    expect(run('env', 'new', 'fresh', ...options)).toMatchObject({ status: 1 });
-    const second = ['env', 'new', 'second', ...options, '--account', '987654321099'];
-    expect(run(...second).stderr).toContain('confirm it with --yes');
-    expect(run('env', 'new', 'third', '--account', '098765432109').stderr).toBe(
-      "account: also in use by 'fresh'. The roles of each could change the other.\nholders: also in use by 'fresh'. The same holder could help to take over both.\nUse others, or confirm it with --yes.\n",
-    );
-    expect(run(...second, '--yes')).toMatchObject({ status: 0 });
-    expect(readFileSync(join(clone, 'environments/second.ts'), 'utf8')).toContain("sharesWith: { fresh: ['holders'] }");
-  }, 240_000);
+    expect(run(...second, '--recovery-region', 'eu-west-1', '--yes').stdout).not.toContain('no recovery region');
+    expect(read('environments/acme-dev.ts')).toContain("sharesWith: { 'acme-prod': ['holders'] }");
+  } finally {
+    rmSync(root, { recursive: true });
+  }
 });

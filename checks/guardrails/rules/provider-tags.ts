@@ -1,4 +1,4 @@
-import { requiredTags } from '../../../config/schema/tags';
+import { keyOfTag, requiredTags } from '../../../config/schema/tags';
 import { blocks, isBlock, isLiteral } from '../../../synth/terraform-json';
 import type { Guardrail } from '../guardrail';
 
@@ -14,7 +14,10 @@ export const providerTags: Guardrail = {
           blocks(config['default_tags'])
             .map((block) => block['tags'])
             .find(isBlock) ?? {};
-        return !requiredTags.every((key) => isLiteral(tags[key])) || tags['environment'] !== stack.environment.name;
+        return (
+          !requiredTags.every((key) => isLiteral(tags[keyOfTag(tags, key)])) ||
+          tags['environment'] !== stack.environment.name
+        );
       })
       .map((at) => ({
         at,
