@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { inProject } from '../synth/load-project';
+import { inProject } from '../synth/project-root';
 import * as values from './option-values';
 
 /** Arguments and options that several commands have. */

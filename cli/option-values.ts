@@ -18,7 +18,7 @@ const isFolder = (path: string) => statSync(path, { throwIfNoEntry: false })?.is
 export const seconds = valid(/^[1-9]\d*$/, 'a number of seconds.');
 export const jsonObject = valid(isJsonObject, `a JSON object. Write it as '{"ttl": "1h"}'.`);
 export const apiPath = valid(/^(?!\/?v1\/)./, 'an API path. Write it without /v1/, for example secret/data/app.');
-export const secretPath = valid(/^[^/\s]+(\/[^/\s]+)+$/, 'the API path of a secret. Write it as kgc/data/canary.');
+export const secretPath = valid(/^[^/\s]+(\/[^/\s]+)+$/, 'the API path of a secret. Write it as shop/data/canary.');
 export const existingFolder = valid(isFolder, 'an existing folder.');
 export const existingFile = valid(
   (path) => !isFolder(path) && statSync(path, { throwIfNoEntry: false }) !== undefined,

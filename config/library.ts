@@ -9,6 +9,9 @@ export const libraryRoot: string = join(__dirname, runsFromSource ? '..' : '../.
 
 export const libraryVersion: string = JSON.parse(readFileSync(join(libraryRoot, 'package.json'), 'utf8')).version;
 
+/** File that marks the root of a project. */
+export const configFile = 'strongroom.config.ts';
+
 /** Programs that run outside this process: in a pod, or in a browser. */
 export type Bundle = 'compliance-job.js' | 'access-page.js' | 'access-page.css';
 

@@ -6,13 +6,12 @@ import { requireOneCopy } from '../constructs/one-copy';
 import { UserError } from '../constructs/user-error';
 import type { ProjectConfig } from './define-config';
 import type { Environment, EnvironmentContext } from './environment';
+import { configFile } from './library';
 import { readEnvironment } from './read-environment';
 import { conflicts, unknownNames } from './relations/sharing';
 import { distinct, keyName } from './schema/formats';
 import { type Organization, organizationSchema } from './schema/organization';
 import { versionOverrides } from './schema/versions';
-
-export const configFile = 'strongroom.config.ts';
 
 /** A project, valid and complete. */
 export interface Project extends Omit<Required<ProjectConfig>, 'organization' | 'environments'> {

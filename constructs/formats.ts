@@ -1,9 +1,10 @@
 import { isIPv4 } from 'node:net';
 import { type ITerraformDependable, Token } from 'cdktf';
 import { z } from 'zod';
-import { isRegion } from './aws/regions';
+import { isRegion, regionNames } from './aws/regions';
 import { shown } from './explain';
 import { isCidr, isPrivate, prefixOf } from './network/cidr';
+import { suggestion } from './suggestion';
 
 /**
  * Schema for text with a certain format. It accepts every token, because Terraform resolves tokens later.
@@ -91,10 +92,20 @@ export const roleName = text(
 /** `*` matches any text. */
 export const roleNames = text(
   /^[\w+=,.@-][\w+=,.@*-]{0,63}$/,
-  'the name of a role. Write it as kgc-*. It cannot begin with *, which matches every role.',
+  'the name of a role. Write it as shop-*. It cannot begin with *, which matches every role.',
 );
 
-export const region = text(isRegion, 'an AWS region of constructs/aws/regions.ts. Write it as ap-southeast-1.');
+export const region = z.string().refine((value) => isRegion(value) || Token.isUnresolved(value), {
+  abort: true,
+  error: ({ input }) => `${shown(input)} ${whyNoRegion(String(input))}`,
+});
+
+function whyNoRegion(name: string): string {
+  const example = 'for example eu-central-1.';
+  return /^(cn|us-gov|eusc|[a-z]{2}-iso[a-z]?)-/.test(name)
+    ? `is in a partition of AWS that Strongroom does not support, such as GovCloud or China. Use a commercial region, ${example}`
+    : `is not a known AWS region. ${suggestion(name, regionNames, `Write its code, ${example}`)}`;
+}
 
 export const hostname = text(
   new RegExp(`^(?=.{1,253}$)${LABEL}(\\.${LABEL})+$`, 'i'),

@@ -1,19 +1,10 @@
-import { existsSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
-import { runsFromSource } from '../config/library';
-import { configFile, type Project, readProject } from '../config/project';
+import { join } from 'node:path';
+import { configFile, runsFromSource } from '../config/library';
+import { type Project, readProject } from '../config/project';
 import { UserError } from '../constructs/user-error';
+import { findProjectRoot } from './project-root';
 
-/** Returns the nearest folder with strongroom.config.ts, from `folder` upwards. */
-export function findProjectRoot(folder: string = process.cwd()): string | undefined {
-  if (existsSync(join(folder, configFile))) return folder;
-  return dirname(folder) === folder ? undefined : findProjectRoot(dirname(folder));
-}
-
-/** Returns the path of a file of the project, relative to the current folder. Outside a project, the current folder is its root. */
-export function inProject(...path: readonly string[]): string {
-  return relative(process.cwd(), join(findProjectRoot() ?? '.', ...path)) || '.';
-}
+export { findProjectRoot, inProject } from './project-root';
 
 /**
  * Loads the project that the current folder belongs to. Node.js runs its files once in a process.

@@ -1,7 +1,7 @@
 import { relative, sep } from 'node:path';
 import { libraryFolders, libraryRoot } from '../config/library';
 import { UserError } from '../constructs/user-error';
-import { findProjectRoot } from './load-project';
+import { findProjectRoot } from './project-root';
 
 /**
  * Runs a program. An error that the user can correct is printed as its message, after the line of the project that caused it. Any other

@@ -37,7 +37,7 @@ export const vault = z.strictObject({
 export const database = z.strictObject({
   host: text(
     (value) => isHost(value) && value === value.toLowerCase(),
-    'a host. Write the name or address alone, for example postgres.kgc.svc, and the port in port.',
+    'a host. Write the name or address alone, for example postgres.shop.svc, and the port in port.',
   ),
   /** @default - the usual port of its kind */
   port: z.int().min(1).max(65_535).exactOptional(),

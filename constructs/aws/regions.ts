@@ -40,6 +40,8 @@ const regions: Readonly<Record<string, string>> = {
   'us-west-2': 'abcd',
 };
 
+export const regionNames: readonly string[] = Object.keys(regions);
+
 export function isRegion(name: string): boolean {
   return Object.hasOwn(regions, name);
 }

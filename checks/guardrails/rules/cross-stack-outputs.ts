@@ -32,7 +32,7 @@ export const pinnedCrossStackOutputs: Guardrail = {
       .filter(({ name }) => !crossStackOutputs[stack.part]?.includes(name))
       .map(({ at, name }) => ({
         at,
-        fix: `Remove the reference to '${name}'. If it is not a secret, you can add it to '${stack.part}' in checks/guardrails/rules/cross-stack-outputs.ts.`,
+        fix: `Remove the reference to '${name}'. If it is not a secret, you can waive this finding in strongroom.config.ts.`,
       })),
 };
 

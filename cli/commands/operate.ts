@@ -1,0 +1,151 @@
+import type { Command } from 'commander';
+import { command, dryRun, environment, json, keys, strict } from '../command';
+import * as values from '../option-values';
+
+/** Commands for a running environment. */
+export function addOperateCommands(program: Command): void {
+  program.commandsGroup('Operate:');
+  command(
+    program,
+    'doctor',
+    'check everything that an environment depends on, and say what to do; exit with 1 if a check fails',
+    'doctor prod',
+  )
+    .summary('check the health of an environment')
+    .argument(...environment)
+    .option(...json)
+    .option(...strict)
+    .action(async (name, options) => (await import('../doctor/doctor')).doctor(name, options));
+
+  command(
+    program,
+    'verify',
+    'test admission rules, network policies, backups and Falco with short-lived pods; exit with 1 if a test fails',
+    'verify prod',
+  )
+    .summary('test the defences of a cluster with short-lived pods')
+    .argument(...environment)
+    .option(...json)
+    .option(...strict)
+    .action(async (name, options) => (await import('../verify/verify')).verify(name, options));
+
+  command(
+    program,
+    'roll',
+    'restart the Vault pods that do not run the deployed version: standbys first, the leader last',
+    'roll prod --dry-run',
+  )
+    .summary("restart Vault's pods, one at a time")
+    .argument(...environment)
+    .option(...dryRun)
+    .option('--limit <seconds>', 'time that a node may take to become healthy again', values.seconds, '180')
+    .action(async (name, options) => (await import('../roll/roll')).roll(name, options));
+
+  command(
+    program,
+    'rotation',
+    'show class, age and maximum age of every secret; exit with 1 if one is overdue',
+    'rotation prod',
+  )
+    .summary('show the age of every secret')
+    .argument(...environment)
+    .option(...json)
+    .action(async (name, options) => (await import('../rotation')).rotation(name, options));
+
+  command(
+    program,
+    'rotate',
+    'write a new version of every overdue secret whose values can be generated; exit with 1 if one stays overdue',
+    'rotate prod',
+  )
+    .summary('write new versions of overdue secrets')
+    .argument(...environment)
+    .option('--secret <path...>', 'only these secrets, as <mount>/<path>')
+    .option(...json)
+    .action(async (name, options) => (await import('../rotate')).rotate(name, options));
+
+  addSnapshotCommands(program);
+
+  addRecoveryCommands(program);
+
+  addRootCommands(program);
+}
+
+function addSnapshotCommands(program: Command): void {
+  const snapshot = program.command('snapshot').description("back up Vault's data, and restore it");
+  const name = ['[snapshot]', 'name, as snapshot list shows it', values.snapshotName, 'latest'] as const;
+  const from = ['--from <environment>', 'environment whose snapshots to use (default: this one)'] as const;
+  command(snapshot, 'save', 'take a snapshot now', 'snapshot save prod')
+    .argument(...environment)
+    .option(...json)
+    .action(async (name, options) => (await import('../snapshot/snapshot')).save(name, options));
+  command(snapshot, 'list', 'list snapshots, newest first', 'snapshot list dr --from prod')
+    .argument(...environment)
+    .option(...from)
+    .option(...json)
+    .action(async (name, options) => (await import('../snapshot/snapshot')).list(name, options));
+  command(
+    snapshot,
+    'verify',
+    'download a snapshot, verify its checksums, and that KMS can decrypt it',
+    'snapshot verify prod',
+  )
+    .argument(...environment)
+    .argument(...name)
+    .option(...from)
+    .option(...json)
+    .action(async (name, snapshot, options) => (await import('../snapshot/snapshot')).verify(name, snapshot, options));
+  command(snapshot, 'restore', 'replace all data of Vault with a snapshot', 'snapshot restore prod 20261122_010000')
+    .argument(...environment)
+    .argument(...name)
+    .option(...from)
+    .option('--from-other-cluster', 'allow a snapshot of another Vault cluster, such as a lost one')
+    .option('--canary <path>', 'secret to read after the restore, such as shop/data/canary', values.secretPath)
+    .action(async (name, snapshot, options) => (await import('../snapshot/snapshot')).restore(name, snapshot, options));
+}
+
+function addRecoveryCommands(program: Command): void {
+  const recovery = program.command('recovery').description('commands for holders of recovery shares');
+  command(
+    recovery,
+    'verify',
+    'check that a holder can decrypt their recovery share, without showing it',
+    'recovery verify dev --holder admin --key admin.asc',
+  )
+    .argument(...environment)
+    .requiredOption('--holder <name>', 'name of the holder in the environment file', values.holder)
+    .option('--key <file>', 'armored private key of the holder; its passphrase is asked for', values.existingFile)
+    .option('--ciphertext', 'print the encrypted share, for gpg --decrypt')
+    .option('--share-from-stdin', 'check a share that gpg has decrypted')
+    .option('--new', 'use the new share, while recovery rotate is in progress')
+    .action(async (name, options) => (await import('../recovery/verify')).verify(name, options));
+  command(
+    recovery,
+    'rotate',
+    'replace all recovery shares, after a holder has left or has lost one; the old ones stay valid until the end',
+    'recovery rotate dev',
+  )
+    .argument(...environment)
+    .option(...keys)
+    .option('--share <nonce>', 'give a share to the rotation with this nonce, which someone else started', values.nonce)
+    .option('--start-over', 'cancel a rotation that nobody continues')
+    .option('--yes', 'do not ask for confirmation. Compare the fingerprints of the holders first')
+    .action(async (name, options) => (await import('../recovery/rotate')).rotate(name, options));
+}
+
+function addRootCommands(program: Command): void {
+  const root = program.command('root').description('generate a root token from recovery shares');
+  command(
+    root,
+    'generate',
+    'collect recovery shares, run a command with a root token in VAULT_TOKEN, then revoke the token',
+    'root generate dev -- vault policy list',
+  )
+    .argument(...environment)
+    .argument('[command...]', 'command to run, after --')
+    .option('--share <nonce>', 'give a share to the attempt with this nonce, which someone else started', values.nonce)
+    .action(async (name, command, options) => (await import('../root/root')).generate(name, command, options));
+  command(root, 'cancel', 'cancel an attempt to generate a root token', 'root cancel dev')
+    .argument(...environment)
+    .action(async (name) => (await import('../root/root')).cancel(name));
+}

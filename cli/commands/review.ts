@@ -1,0 +1,120 @@
+import { type Command, Option } from 'commander';
+import { operations } from '../../constructs/vault/acl/operations';
+import { command, environment, json } from '../command';
+import * as values from '../option-values';
+
+/** Commands that show what a project says and would change. They change nothing in AWS or Vault. */
+export function addReviewCommands(program: Command): void {
+  program.commandsGroup('Review:');
+  command(program, 'synth', 'check the stacks of all environments, and write their Terraform JSON', 'synth --env prod')
+    .summary('check all environments, and write their Terraform JSON')
+    .option('--env <name>', 'report only this environment')
+    .option(...json)
+    .action(async (options) => (await import('../synth')).synth(options));
+
+  command(
+    program,
+    'plan',
+    'show what an apply would change: who gains access, what is deleted, then the rest; exit with 2 if there are changes',
+    'plan dev',
+  )
+    .summary('show what an apply would change')
+    .argument('[name...]', 'environments and stacks, such as dev network (default: all that are not disposable)')
+    .option('--base <branch>', 'compare the program with a branch or commit, without credentials')
+    .option(
+      '--since <branch>',
+      'also show removed stacks, and changes of the stack bootstrap, since a branch or commit',
+    )
+    .option('--comment', 'print Markdown for a comment on a pull request')
+    .option('--save', 'save the plans of this commit, for apply --saved')
+    .option(...json)
+    .action(async (names, options) => (await import('../plan/plan')).plan(names, options));
+
+  command(program, 'access', 'show who may do what inside Vault, and who can escalate privileges', 'access --env prod')
+    .summary('show who may do what inside Vault')
+    .option('--env <name>', 'show only this environment')
+    .option(
+      '--path <path>',
+      'show who can read this path, through which policy, and who could get access',
+      values.apiPath,
+    )
+    .option('--write', 'write the report to docs/access, so that pull requests show changes')
+    .option('--check', 'list the differences from docs/access; exit with 1 if there are any')
+    .option('--html', 'write .strongroom/access.html, a page to explore who reaches what')
+    .option('--base <branch>', 'with --html: show the differences from a branch or commit')
+    .option(...json)
+    .action(async (options) => (await import('../access')).access(options));
+
+  command(
+    program,
+    'scan',
+    'scan what npm start has written; exit with 1 if there are findings, else with 3 if a scan could not run',
+    'scan checkov shellcheck',
+  )
+    .summary('run Checkov, Trivy and other scanners')
+    .argument(
+      '[scan...]',
+      'terraform, trivy, checkov, kubeconform, gator, pods, images, shellcheck or workflows (default: all of them)',
+    )
+    .action(async (names) => (await import('../scan')).scan(names));
+
+  addAclCommands(program);
+
+  addListCommands(program);
+}
+
+function addAclCommands(program: Command): void {
+  const acl = program.command('acl').description('test Vault policies without a server');
+  command(
+    acl,
+    'can',
+    'test whether a token with these policies may make a request, and show which rule decides; exit with 1 if not',
+    'acl can --policy app.hcl --path secret/data/app --op read',
+  )
+    .requiredOption('--policy <file...>', 'policies of the token, in HCL or JSON')
+    .requiredOption('--path <path>', 'API path, without /v1/', values.apiPath)
+    .addOption(
+      new Option(
+        '--op <operation>',
+        'operation to test. For a write: create if the path does not exist yet, else update',
+      )
+        .choices(operations)
+        .makeOptionMandatory(),
+    )
+    .option('--data <json>', 'parameters of the request, as a JSON object', values.jsonObject)
+    .option('--wrap-ttl <seconds>', 'requested TTL of the response-wrapping token', values.seconds)
+    .option(...json)
+    .action(async (options) => (await import('../acl')).can(options));
+  command(
+    acl,
+    'decide',
+    'read requests from standard input, one JSON object per line, and write a decision for each',
+    `acl decide <<< '{"policies": ["path \\"a\\" { capabilities = [\\"read\\"] }"], "path": "a", "op": "read"}'`,
+  ).action(async () => (await import('../acl-decide')).decide(process.stdin, process.stdout));
+  command(acl, 'lint', 'find likely mistakes in policies; exit with 2 if there are any', 'acl lint app.hcl')
+    .argument('<file...>', 'policies, in HCL or JSON')
+    .option('--together', 'treat the files as the policies of one token')
+    .option(...json)
+    .action(async (files, options) => (await import('../acl')).lintFiles(files, options));
+}
+
+function addListCommands(program: Command): void {
+  const list = program.command('list').description('list images, charts, objects and environments');
+  command(list, 'images', 'list the container images that an environment deploys', 'list images prod')
+    .argument(...environment)
+    .action(async (name) => (await import('../list')).images(name));
+  command(list, 'objects', 'print the Kubernetes objects of the tenants, for kubectl', 'list objects dr')
+    .argument(...environment)
+    .action(async (name) => (await import('../list')).objects(name));
+  command(
+    list,
+    'charts',
+    'list the Helm charts that an environment deploys, as arguments of helm pull',
+    'list charts prod',
+  )
+    .argument(...environment)
+    .action(async (name) => (await import('../list')).charts(name));
+  command(list, 'environments', 'list the environments that pipelines deploy', 'list environments --json')
+    .option(...json)
+    .action(async (options) => (await import('../list')).environments(options));
+}

@@ -1,0 +1,61 @@
+import { Argument, type Command } from 'commander';
+import { command } from '../command';
+import * as values from '../option-values';
+
+/** Commands that write the files of a project, and that run it on this machine. */
+export function addStartCommands(program: Command): void {
+  program.commandsGroup('Start:');
+  addEnvironmentCommands(program);
+
+  command(program, 'up', 'deploy an environment into a region of AWS on this machine, and open a shell there', 'up')
+    .summary('deploy an environment on this machine')
+    .addArgument(new Argument('[environment]', 'a disposable environment').default('local', 'local, or the only one'))
+    .argument('[command...]', 'command to run instead of a shell, after --')
+    .action(async (_name, rest, _options, { args }) => (await import('../../region/up')).up(args[0], rest));
+
+  command(program, 'down', 'stop the region on this machine, and delete its data; exit with 0 if there is none', 'down')
+    .summary('stop what up has started, and delete its data')
+    .action(async () => (await import('../../region/down')).down());
+
+  command(program, 'images', 'build the container images of a region, from Go modules and Debian packages', 'images')
+    .summary('build the container images that up needs')
+    .argument('[folder]', 'folder for the archives (default: the one that up reads)')
+    .option('--all', 'also build the images of monitoring, backups and the CSI driver')
+    .action(async (folder, options) => (await import('../../region/images/build-all')).images(folder, options));
+}
+
+function addEnvironmentCommands(program: Command): void {
+  const env = program.command('env').description('add an environment');
+  command(
+    env,
+    'new',
+    'write the files of a new environment. In a terminal, it asks for what is not given; elsewhere it uses proposals',
+    'env new qa --account 444455556666',
+  )
+    .argument(
+      '[name]',
+      'name of the new environment, such as qa or acme-prod: 2 to 12 lower-case letters, digits and hyphens. It cannot begin with the name of another one and a hyphen',
+    )
+    .option('--account <id>', 'AWS account ID')
+    .option('--region <region>', 'AWS region')
+    .option('--cidr <range>', 'address range of the VPC. The proposal overlaps no other environment')
+    .option('--size <size>', 'small, medium or production')
+    .option('--logins <kind>', 'how people log in to Vault: sso (single sign-on) or iam (IAM roles)')
+    .option(
+      '--holders <list>',
+      'holders of recovery shares, as ann=<OpenPGP fingerprint>,ben=<OpenPGP fingerprint>. Production needs at least 4',
+    )
+    .option('--threshold <number>', 'number of holders who must act together (default: more than half of them)')
+    .option(
+      '--recovery-region <region>',
+      'region for copies of the unseal key and of snapshots. Production should have one',
+    )
+    .option('--alerts <channel>', 'Slack channel for alerts, or none')
+    .option(
+      '--cost-centre <name>',
+      'value of the tag cost-centre (default: that of another environment, else an example)',
+    )
+    .option('--from <file>', 'read answers from YAML, by the names of these options', values.existingFile)
+    .option('--yes', 'do not ask for confirmation if another environment has the same account or holders')
+    .action(async (name, options) => (await import('../env-new')).createEnvironment(name, options));
+}

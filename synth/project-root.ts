@@ -1,0 +1,14 @@
+import { existsSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { configFile } from '../config/library';
+
+/** Returns the nearest folder with strongroom.config.ts, from `folder` upwards. */
+export function findProjectRoot(folder: string = process.cwd()): string | undefined {
+  if (existsSync(join(folder, configFile))) return folder;
+  return dirname(folder) === folder ? undefined : findProjectRoot(dirname(folder));
+}
+
+/** Returns the path of a file of the project, relative to the current folder. Outside a project, the current folder is its root. */
+export function inProject(...path: readonly string[]): string {
+  return relative(process.cwd(), join(findProjectRoot() ?? '.', ...path)) || '.';
+}
