@@ -58,9 +58,12 @@ test('every test, check, drill and file that a row names exists', () => {
 });
 
 test('docs/first-account.md has a check for every id that waits for real AWS', () => {
-  const checks = readFileSync(join(__dirname, '../docs/first-account.md'), 'utf8');
+  const page = readFileSync(join(__dirname, '../docs/first-account.md'), 'utf8');
+  const covered = [...doc.matchAll(/^- (\*\*.+\*\*) (.+)$/gm)]
+    .filter(([, check = '']) => page.includes(check))
+    .flatMap(([, , list = '']) => list.split(', '));
   const waiting = answers.filter(([, answer]) => answer.startsWith('waits for real AWS'));
-  expect(waiting.filter(([id]) => !new RegExp(`\\b${id}\\b`).test(checks))).toEqual([]);
+  expect(waiting.filter(([id]) => !covered.includes(id))).toEqual([]);
 });
 
 test('every row names a test, a check, a drill, what it waits for, or why it is not built; nothing is to be done', () => {

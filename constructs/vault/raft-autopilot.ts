@@ -25,7 +25,7 @@ export class RaftAutopilot extends Construct {
       minQuorum: props.nodes,
       deadServerLastContactThreshold: '24h0m0s',
       lastContactThreshold: '10s',
-      // Standbys report their progress every five seconds. With the default of 250, 50 entries a second make them unhealthy (docs/drills.md).
+      // Standbys report their progress every five seconds. With a limit of 250, 50 entries a second make them unhealthy (docs/drills.md).
       maxTrailingLogs: 1000,
       serverStabilizationTime: '10s',
     });

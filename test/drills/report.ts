@@ -20,14 +20,15 @@ export function figuresTable(entries: readonly Entry[]): string {
 const DOCUMENT = join(__dirname, '../../docs/drills.md');
 const MARK = '<!-- `npm run drills -- --write` writes everything below. -->';
 
-/** Replaces the tables in docs/drills.md. */
+/** Replaces the tables in docs/drills.md. Targets and raw results are for the terminal only. */
 export function writeDocument(entries: readonly Entry[]): void {
   const [prose] = readFileSync(DOCUMENT, 'utf8').split(MARK);
-  const shown = entries.map(({ drill, happened }) => [`\`${drill.name}\``, drill.steps, drill.expected, happened]);
+  const shown = entries.map(({ drill }) => [`\`${drill.name}\``, drill.steps, drill.expected]);
+  const figures = entries.flatMap(({ drill, figures }) => figures.map((figure) => measured(drill, figure)));
   const sections = [
     `${prose}${MARK}`,
-    `## Results\n\n${markdown(['drill', 'steps', 'expected', 'result'], shown)}`,
-    `## Figures\n\n${markdown(HEAD, rows(entries))}`,
+    `## Figures\n\n${markdown(HEAD.slice(0, -1), figures)}`,
+    `## All drills\n\n${markdown(['drill', 'steps', 'expected'], shown)}`,
   ];
   writeFileSync(DOCUMENT, `${sections.join('\n\n')}\n`);
 }
@@ -35,11 +36,15 @@ export function writeDocument(entries: readonly Entry[]): void {
 /** One row for each target, or one if a figure has no target. */
 function rows(entries: readonly Entry[]): readonly (readonly string[])[] {
   return entries.flatMap(({ drill, figures }) =>
-    figures.flatMap(({ what, seconds, claims }) => {
-      const measured = [drill.name, what, inSeconds(median(seconds)), String(seconds.length)];
-      return claims?.map((claim) => [...measured, claimed(seconds, claim)]) ?? [[...measured, '-']];
+    figures.flatMap((figure) => {
+      const targets = figure.claims?.map((claim) => claimed(figure.seconds, claim)) ?? ['-'];
+      return targets.map((target) => [...measured(drill, figure), target]);
     }),
   );
+}
+
+function measured(drill: Drill, { what, seconds }: Figure): readonly string[] {
+  return [drill.name, what, inSeconds(median(seconds)), String(seconds.length)];
 }
 
 function markdown(head: readonly string[], rows: readonly (readonly string[])[]): string {

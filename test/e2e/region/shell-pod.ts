@@ -29,7 +29,7 @@ function shellPod(script: string, image = `${images.vault.repository}:${images.v
         },
         resources: { requests: { cpu: '10m', memory: '64Mi' }, limits: { memory: '256Mi' } },
         volumeMounts: [
-          { name: 'vault', mountPath: '/var/run/secrets/vault' },
+          { name: 'vault', mountPath: '/run/vault' },
           { name: 'tmp', mountPath: '/tmp' },
         ],
       },
