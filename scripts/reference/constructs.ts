@@ -1,0 +1,92 @@
+import ts from 'typescript';
+import { isInStacks, useOf } from './examples';
+import { fieldTable } from './fields';
+import { block, code, contents, oneLine, page, prose, table } from './markdown';
+import { docstringOf, filesIn, pathOf, type Source } from './source';
+
+const valuesOf = (source: Source, file: string) =>
+  source.exportsOf(file).filter((symbol) => symbol.flags & ts.SymbolFlags.Value);
+
+export function constructsPage(source: Source): string {
+  const introduction =
+    "Everything that `import { … } from 'strongroom'` gives. [Add a tenant](../add-a-tenant.md) shows how it fits together.";
+  return pageOf(source, 'constructs for tenants', introduction, valuesOf(source, 'index.ts'));
+}
+
+export function testingPage(source: Source): string {
+  const introduction = "Everything that `import { … } from 'strongroom/testing'` gives.";
+  return pageOf(source, 'testing', introduction, valuesOf(source, 'testing.ts'));
+}
+
+export function platformPage(source: Source): string {
+  const forTenants = valuesOf(source, 'index.ts');
+  const classes = filesIn('constructs')
+    .flatMap((file) => valuesOf(source, file))
+    .filter((symbol) => symbol.flags & ts.SymbolFlags.Class && !forTenants.includes(symbol) && isInStacks(symbol.name));
+  const introduction =
+    'The constructs that the stacks of an environment consist of, for [CDKTF programs of your own](../constructs.md).';
+  return pageOf(source, 'constructs of the platform', introduction, [...new Set(classes)], true);
+}
+
+function pageOf(source: Source, title: string, introduction: string, symbols: readonly ts.Symbol[], deep = false) {
+  const sorted = [...symbols].sort((a, b) => a.name.localeCompare(b.name, 'en'));
+  return page(`Reference: ${title}`, [
+    introduction,
+    contents(sorted.map(({ name }) => name)),
+    ...sorted.flatMap((symbol) => sectionOf(source, symbol, deep)),
+  ]);
+}
+
+/** @param deep Whether it is imported from its own file. */
+function sectionOf(source: Source, symbol: ts.Symbol, deep: boolean): readonly string[] {
+  const { checker } = source;
+  const { name } = symbol;
+  const path = pathOf(symbol.valueDeclaration!);
+  const docstring = docstringOf(source, symbol);
+  const type = checker.getTypeOfSymbol(symbol);
+  const isClass = Boolean(symbol.flags & ts.SymbolFlags.Class);
+  const [signature] = (isClass ? type.getConstructSignatures() : type.getCallSignatures()).filter(
+    ({ declaration }) => declaration && isPublic(declaration),
+  );
+  const head = [
+    deep && `import { ${name} } from 'strongroom/${path.replace(/\.ts$/, '')}';`,
+    signature && `${isClass ? 'new ' : ''}${name}${parametersOf(signature)}`,
+  ].filter(Boolean);
+  const props = signature?.parameters.find((one) => /^(props|options)$/.test(one.name));
+  const result = isClass ? checker.getDeclaredTypeOfSymbol(symbol) : signature?.getReturnType();
+  const methods = [...methodsOf(source, type, `${name}.`), ...(result ? methodsOf(source, result, '') : [])];
+  const example = docstring.tag('example');
+  return [
+    `## ${name}`,
+    prose(docstring.text),
+    head.length > 0 ? block('ts', head.join('\n')) : '',
+    props ? fieldTable(source, checker.getNonNullableType(checker.getTypeOfSymbol(props)), 'prop') : '',
+    table(['method', 'meaning'], methods),
+    ...(example ? ['Example:', block('ts', example)] : useOf(name, path)),
+  ];
+}
+
+const isPublic = (declaration: ts.Declaration) =>
+  !(ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.NonPublicAccessibilityModifier);
+
+/** Returns the parameters as the source has them, without modifiers and default values. */
+function parametersOf({ parameters }: ts.Signature): string {
+  const shown = parameters.map(({ valueDeclaration }) => {
+    const { name, type, dotDotDotToken, questionToken, initializer } = valueDeclaration as ts.ParameterDeclaration;
+    const label = `${dotDotDotToken ? '...' : ''}${ts.isIdentifier(name) ? name.text : 'props'}`;
+    return `${label}${questionToken || initializer ? '?' : ''}${type ? `: ${oneLine(type.getText())}` : ''}`;
+  });
+  return `(${shown.join(', ')})`;
+}
+
+/** Returns a row for each public method that the library declares. */
+function methodsOf(source: Source, type: ts.Type, prefix: string): readonly (readonly string[])[] {
+  return type.getProperties().flatMap((member) => {
+    const { valueDeclaration: declaration, name } = member;
+    if (!declaration || pathOf(declaration).includes('node_modules') || !isPublic(declaration)) return [];
+    const [signature] = source.checker.getTypeOfSymbol(member).getCallSignatures();
+    const docstring = docstringOf(source, member);
+    if (!signature || name === 'toString' || docstring.tag('internal') !== undefined) return [];
+    return [[code(`${prefix}${name}${parametersOf(signature)}`), docstring.text]];
+  });
+}

@@ -1,0 +1,74 @@
+import { readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import ts from 'typescript';
+
+export const root = join(__dirname, '../..');
+
+/** The library as the type checker sees it. */
+export interface Source {
+  readonly checker: ts.TypeChecker;
+  /** @param path From the root of the repository. */
+  file(path: string): ts.SourceFile;
+  /** Returns what a file exports, with each re-export resolved. */
+  exportsOf(path: string): readonly ts.Symbol[];
+}
+
+/** Returns the paths of all TypeScript files below a folder, from the root of the repository. */
+export const filesIn = (folder: string): readonly string[] =>
+  readdirSync(join(root, folder), { encoding: 'utf8', recursive: true })
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => `${folder}/${file}`)
+    .sort();
+
+export const pathOf = (node: ts.Node): string => relative(root, node.getSourceFile().fileName);
+
+/** Loads files without the types of providers and clients, which take most of the time and appear in no field. */
+export function loadSource(paths: readonly string[]): Source {
+  const options: ts.CompilerOptions = {
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    target: ts.ScriptTarget.ES2022,
+    module: ts.ModuleKind.Preserve,
+    lib: ['lib.es2023.d.ts'],
+    types: [],
+  };
+  const host = ts.createCompilerHost(options, true);
+  host.resolveModuleNameLiterals = (names, from) =>
+    names.map(({ text }) =>
+      /^(\.|zod|constructs$)/.test(text)
+        ? ts.resolveModuleName(text, from, options, host)
+        : { resolvedModule: undefined },
+    );
+  const program = ts.createProgram({ rootNames: paths.map((path) => join(root, path)), options, host });
+  const checker = program.getTypeChecker();
+  const file = (path: string) => program.getSourceFile(join(root, path))!;
+  const resolved = (symbol: ts.Symbol) =>
+    symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+  const exportsOf = (path: string) =>
+    checker.getExportsOfModule(checker.getSymbolAtLocation(file(path))!).map(resolved);
+  return { checker, file, exportsOf };
+}
+
+export interface Docstring {
+  readonly text: string;
+  /** Returns the text after a tag such as `default`. */
+  tag(name: string): string | undefined;
+}
+
+export function docstringOf({ checker }: Source, symbol: ts.Symbol): Docstring {
+  const plain = (parts?: ts.SymbolDisplayPart[]) =>
+    ts.displayPartsToString(parts).replace(/\{@link ([^}]+?) ?\}/g, '`$1`');
+  const tags = symbol.getJsDocTags(checker);
+  return {
+    text: plain(symbol.getDocumentationComment(checker)),
+    tag(name) {
+      const found = tags.find((one) => one.name === name);
+      return found && plain(found.text).trim();
+    },
+  };
+}
+
+/** Returns the first node below `node` that `wanted` accepts. */
+export function findNode(node: ts.Node, wanted: (node: ts.Node) => boolean): ts.Node | undefined {
+  return wanted(node) ? node : ts.forEachChild(node, (child) => findNode(child, wanted));
+}
