@@ -1,41 +1,78 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { SecurityGroup } from '@cdktf/provider-aws/lib/security-group';
 import type { App } from 'cdktf';
 import type { Command, CommanderError } from 'commander';
 import { changesBetween, pageOf } from '../checks/access/markdown';
 import { accessReport } from '../checks/access/report';
+import { checkStacks } from '../checks/guardrails/check';
 import { commandLine } from '../cli/strongroom';
 import { placeholdersIn } from '../config/placeholders';
+import { readProject } from '../config/project';
 import type { Tenant } from '../config/tenant';
+import type { Waiver } from '../config/waiver';
 import { prod } from '../environments/prod';
 import { staging } from '../environments/staging';
 import { Parcels } from '../examples/tenant';
 import { addStacks } from '../stacks/environment-stacks';
 import { TenantStack } from '../stacks/tenant-stack';
+import config from '../strongroom.config';
+import { synthesize } from '../synth/synthesize';
 import { synthesizeApp } from '../synth/synthesize-app';
 import { example, loadEnvironments } from './example/project';
 
 const root = join(__dirname, '..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
-const pages = execFileSync('git', ['ls-files', '*.md'], { cwd: root, encoding: 'utf8' }).trim().split('\n');
+const pages = execFileSync('git', ['ls-files', '*.md'], { cwd: root, encoding: 'utf8' })
+  .trim()
+  .split('\n')
+  .filter((page) => existsSync(join(root, page)));
 
-test('every link between pages leads to a file', () => {
-  const broken = pages
-    .filter((page) => existsSync(join(root, page)))
-    .flatMap((page) =>
-      [...read(page).matchAll(/\]\((?!https?:|#)([^)#\s]+)/g)]
-        .map(([, link]) => link!)
-        .filter((link) => !existsSync(join(root, dirname(page), link)))
-        .map((link) => `${page}: ${link}`),
-    );
+const withoutBlocks = (page: string) => read(page).replace(/^ *```.*?^ *```$/gms, '');
+
+/** The anchors that GitHub gives the headings of a page. */
+const anchorsOf = (page: string) =>
+  [...withoutBlocks(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
+    heading!
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  );
+
+/** The links of a page inside this repository. */
+const linksOf = (page: string) =>
+  [...withoutBlocks(page).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)].map(([, path, anchor]) => ({
+    target: path ? join(dirname(page), path) : page,
+    anchor,
+  }));
+
+test('every link leads to a file, and to a heading if it names one', () => {
+  const anchors = new Map(pages.map((page) => [page, anchorsOf(page)]));
+  const broken = pages.flatMap((page) =>
+    linksOf(page)
+      .filter(({ target, anchor }) =>
+        anchor ? !anchors.get(target)?.includes(anchor) : !existsSync(join(root, target)),
+      )
+      .map(({ target, anchor }) => `${page}: ${target}${anchor ? `#${anchor}` : ''}`),
+  );
   expect(broken).toEqual([]);
+});
+
+test('every page that the code names exists', () => {
+  const args = ['grep', '-ohE', 'docs/[a-z/-]+\\.md', '--', ':!test', ':!*.md'];
+  const named = new Set(execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim().split('\n'));
+  expect([...named].filter((page) => !pages.includes(page))).toEqual([]);
+});
+
+test('the manual has no IDs of requirements, and no numbers of issues', () => {
+  const manual = pages.filter((page) => !page.startsWith('test/') && !page.startsWith('docs/refusals/'));
+  expect(manual.filter((page) => /\b(EC|SD)-[A-Z\d]+-\d|§|\/(issues|pull)\/\d/.test(read(page)))).toEqual([]);
 });
 
 test('commands that install providers are shown with the configuration that limits them', () => {
   const installs = /^\$ .*\b(terraform .*\binit\b|cdktf (deploy|diff|destroy|watch)\b)/m;
   const blocks = pages
-    .filter((page) => existsSync(join(root, page)))
     .flatMap((page) => [...read(page).matchAll(/```\w*\n(.*?)```/gs)].map(([, block = '']) => [page, block] as const))
     .filter(([, block]) => installs.test(block));
   expect(blocks.length).toBeGreaterThan(1);
@@ -44,10 +81,10 @@ test('commands that install providers are shown with the configuration that limi
   );
 });
 
-test('docs/README.md leads to every page', () => {
-  const contents = read('docs/README.md');
-  const missing = pages.filter((page) => /^docs\/[^/]+\.md$/.test(page) && page !== 'docs/README.md');
-  expect(missing.filter((page) => !contents.includes(`(${page.slice('docs/'.length)})`))).toEqual([]);
+test('the table of README leads to every page', () => {
+  const listed = linksOf('README.md').map(({ target }) => target);
+  const manual = pages.filter((page) => /^docs\/(reference\/)?[^/]+\.md$/.test(page));
+  expect(manual.filter((page) => !listed.includes(page))).toEqual([]);
 });
 
 /** Arguments of each `npx strongroom` in a text. Placeholders such as `<env>` are values. */
@@ -66,9 +103,7 @@ test('the command line accepts every command in the documentation', async () => 
     command.configureOutput({ writeOut: () => {}, writeErr: () => {} });
     return command.commands.length > 0 ? command : command.action(() => {});
   };
-  const commands = pages
-    .filter((page) => !page.startsWith('docs/refusals/') && existsSync(join(root, page)))
-    .flatMap((page) => commandsIn(read(page)));
+  const commands = pages.filter((page) => !page.startsWith('docs/refusals/')).flatMap((page) => commandsIn(read(page)));
   expect(commands.length).toBeGreaterThan(50);
   const refused = await Promise.all(
     commands.map(async (args) => {
@@ -85,15 +120,27 @@ test('the command line accepts every command in the documentation', async () => 
   expect(refused.flat()).toEqual([]);
 });
 
-test('README and docs/deploy.md deploy with the same commands, in the same order', () => {
-  const section = (file: string, title: string) => read(file).split(`## ${title}\n`)[1]!.split('\n## ')[0]!;
-  const order = (text: string) =>
-    commandsIn(text)
-      .map(([command]) => command)
-      .filter((command, index, all) => command !== all[index - 1]);
-  const steps = ['preflight', 'bootstrap', 'apply', 'init', 'apply', 'seed'];
-  expect(order(section('README.md', 'Deploy'))).toEqual(steps);
-  expect(order(section('docs/deploy.md', 'The first deployment'))).toEqual(steps);
+test('README and the first guide start a project with the same commands', () => {
+  const commands = (page: string) => read(page).match(/(?<=^ *\$ ).+/gm)!;
+  const start = commands('README.md').slice(2);
+  expect(start).toContain('npx strongroom new');
+  expect(commands('docs/getting-started.md').slice(0, start.length)).toEqual(start);
+});
+
+test('the fields in docs/configuration.md add a stack, find something in it, and waive that', () => {
+  const [, ...fields] = [...read('docs/configuration.md').matchAll(/^```ts\n(.*?)^```$/gms)].map(([, block]) => block);
+  const own = new Function('SecurityGroup', `return {${fields.join('')}}`)(SecurityGroup);
+  // The page must not fail on the last day of its waiver.
+  const waivers = own.waivers.map((waiver: Waiver) => ({ ...waiver, expires: '9999-12-31' }));
+  const project = readProject(
+    { ...config, environments: [{ ...staging, tenants: [], databases: {} }], ...own, waivers },
+    root,
+  );
+  const stacks = synthesize({ project }).stacks;
+  const found = (waivers: readonly Waiver[]) =>
+    checkStacks(stacks, { ...project, waivers }).findings.map(({ path }) => path);
+  expect(found([])).toEqual(['staging-reports/jobs']);
+  expect(found(waivers)).toEqual([]);
 });
 
 describe('the environment in docs/add-an-environment.md', () => {
@@ -123,15 +170,15 @@ describe('the environment in docs/add-an-environment.md', () => {
   });
 });
 
-/** The program as its documentation shows it, where imports are those of a file in `tenants/`. */
-const tenantFile = (file: string) => read(file).replaceAll("'../tenants/", "'./").trimEnd();
 const indented = (text: string) => text.replace(/^(?=.)/gm, '   ');
 
 test('the tenants of the documentation are those of examples/', () => {
-  const simple = tenantFile('examples/tenant.ts');
+  const simple = read('examples/tenant.ts').trimEnd();
   expect(read('README.md')).toContain(simple.slice(simple.indexOf('/**')));
-  expect(read('docs/add-a-tenant.md')).toContain(indented(simple));
-  expect(read('docs/add-a-tenant.md')).toContain(tenantFile('examples/tenant-with-database.ts'));
+  const guide = read('docs/add-a-tenant.md');
+  expect(guide).toContain(indented(simple));
+  const [, database] = /^## A database\n.*?^```ts\n(.*?)^```$/ms.exec(guide)!;
+  expect(read('examples/tenant-with-database.ts')).toContain(database!.replace(/^(?=.)/gm, '    '));
 });
 
 describe('a new tenant in prod', () => {
@@ -149,6 +196,6 @@ describe('a new tenant in prod', () => {
     const [old, current] = [before, now].map((stacks) => pageOf(accessReport('prod', stacks)));
     const gains = changesBetween(old!, current!, 'prod').filter((line) => line.includes('parcels'));
     expect(gains.length).toBeGreaterThan(1);
-    expect(read('docs/add-a-tenant.md')).toContain(gains.join('\n'));
+    expect(read('docs/add-a-tenant.md')).toContain(indented(gains.join('\n')));
   });
 });
