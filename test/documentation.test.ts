@@ -155,7 +155,7 @@ describe('the environment in docs/add-an-environment.md', () => {
     const environment = loadEnvironments([staging, prod, qa]).at(-1)!;
     const { stacks } = synthesizeApp([environment], (app) => addStacks(app, environment, example));
     expect(stacks.map(({ part }) => part).filter((part) => part.startsWith('tenant'))).toEqual([]);
-    expect(placeholdersIn(environment).map(({ place }) => place)).toEqual([
+    expect(placeholdersIn(environment, example.organization).map(({ place }) => place)).toEqual([
       'qa: account',
       ...['ann', 'ben', 'cleo'].map((holder) => `qa: recovery.holders.${holder}.fingerprint`),
       ...['alertsPage', 'oidc.discoveryUrl', 'github.repositoryId', 'github.planWorkflow'].map(

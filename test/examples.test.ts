@@ -33,7 +33,8 @@ const access = (stack: SynthesizedStack) =>
   stack
     .resources('vault_policy')
     .flatMap(({ config }) => [...String(config['policy']).matchAll(/path "(.+)" \{\n {2}capabilities = \[(.+)\]/g)])
-    .map(([, path, capabilities]) => `${path}: ${capabilities!.replace(/\W+/g, ' ').trim()}`);
+    .map(([, path, capabilities]) => `${path}: ${capabilities!.replace(/\W+/g, ' ').trim()}`)
+    .sort();
 
 /** One argument of all resources of a type. */
 const values = (type: string, argument: string) => (stack: SynthesizedStack) =>

@@ -26,9 +26,9 @@ test('everything that an attacker cannot do has a test', () => {
 
 test('the threat model names everything that the tests of CI refuse', () => {
   const refused = ['apply-job', 'plan-job', 'github-jobs'].flatMap((file) =>
-    titlesIn(`ci/${file}.test.ts`)
+    titlesIn(`constructs/ci/${file}.test.ts`)
       .filter((title) => /^cannot|^a .* cannot/.test(title))
-      .map((title) => [`ci/${file}.test.ts`, title]),
+      .map((title) => [`constructs/ci/${file}.test.ts`, title]),
   );
   expect(refused.filter(([file, title]) => !links.some((link) => link[0] === file && link[1] === title))).toEqual([]);
 });
