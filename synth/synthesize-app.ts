@@ -7,6 +7,7 @@ import type { Environment } from '../config/environment';
 import { requireOneCopy } from '../constructs/one-copy';
 import { UserError } from '../constructs/user-error';
 import { defaultOutdir, readFiles, writeOutput } from './outdir';
+import { inProgramOrder } from './program-order';
 import { SynthesizedStack } from './synthesized-stack';
 
 export interface Synthesis {
@@ -42,18 +43,21 @@ export function synthesizeApp(
       synth(app);
     });
     const files = readFiles(temporary);
-    const stacks = Object.values(app.manifest.stacks).map(
-      ({ name, dependencies, workingDirectory, synthesizedStackPath }) => {
+    const stacks = app.node
+      .findAll()
+      .filter(TerraformStack.isStack)
+      .map((stack) => {
+        const { name, dependencies, workingDirectory, synthesizedStackPath } = app.manifest.forStack(stack);
         const environment = environments.find((candidate) => name.startsWith(`${candidate.name}-`));
-        if (!environment)
+        if (!environment) {
           throw new UserError(`${name}: the name of a stack begins with its environment's name and a hyphen.`);
-        const json = JSON.parse(String(files.get(join(synthesizedStackPath))));
+        }
+        const json = inProgramOrder(JSON.parse(String(files.get(join(synthesizedStackPath)))), stack);
         return new SynthesizedStack(
           { name, environment, dependencies, directory: join(outdir, workingDirectory) },
           json,
         );
-      },
-    );
+      });
     const warnings = annotations(app, AnnotationMetadataEntryType.WARN).map(({ construct, message }) => ({
       stack: construct.node.scopes[1]?.node.id ?? '',
       path: construct.node.path,

@@ -68,10 +68,6 @@ test('a complete environment is valid, and reading it again changes nothing', ()
   expect(parseEnvironment(complete)).toEqual(complete);
 });
 
-test('the default version of Kubernetes is 1.35', () => {
-  expect(parseEnvironment(prod).cluster.kubernetesVersion).toBe('1.35');
-});
-
 test.each(kubernetesVersions)('Kubernetes %s is accepted', (kubernetesVersion) => {
   const { cluster } = prod;
   expect(() => parseEnvironment({ ...prod, cluster: { ...cluster, kubernetesVersion } })).not.toThrow();

@@ -21,8 +21,11 @@ test('all that a machine lacks is listed at once, with the way to get it', () =>
 });
 
 test('on another system, only the way to Linux is shown', async () => {
-  jest.spyOn(process, 'platform', 'get').mockReturnValue('darwin');
-  const missing = await requirements.missingRequirements([]);
+  const { platform } = process;
+  Object.defineProperty(process, 'platform', { value: 'darwin' });
+  const missing = await requirements
+    .missingRequirements([])
+    .finally(() => Object.defineProperty(process, 'platform', { value: platform }));
   expect(missing).toEqual([expect.stringContaining('development container')]);
 });
 

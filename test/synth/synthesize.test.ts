@@ -2,58 +2,79 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AwsProvider } from '@cdktf/provider-aws/lib/provider';
-import { SecurityGroup, type SecurityGroupConfig } from '@cdktf/provider-aws/lib/security-group';
-import { App, Lazy, LocalBackend, TerraformIterator, TerraformStack, TerraformVariable } from 'cdktf';
-import { Construct } from 'constructs';
+import { SecurityGroup } from '@cdktf/provider-aws/lib/security-group';
+import { Annotations, type App, Aspects, TerraformStack } from 'cdktf';
 import { prod } from '../../environments/prod';
 import { addStacks } from '../../stacks/environment-stacks';
 import { synthesizeApp } from '../../synth/synthesize-app';
+import { restoreAfterEach } from '../conditions';
 import { example, loadEnvironments } from '../example/project';
+
+restoreAfterEach();
 
 const outdir = mkdtempSync(join(tmpdir(), 'strongroom-synthesize-'));
 afterAll(() => rmSync(outdir, { recursive: true }));
 const environments = loadEnvironments([prod]);
 const add = (app: App) => addStacks(app, environments[0]!, example);
 const read = (folder: string, file: string) => readFileSync(join(folder, file), 'utf8');
-const contentOf = (folder: string, file: string) =>
-  file.endsWith('.json') ? JSON.parse(read(folder, file)) : read(folder, file);
 
-/** Resources with each feature that environments do not use. */
-function addRareFeatures(app: App): void {
-  const stack = new TerraformStack(app, 'prod-rare');
-  new LocalBackend(stack, { path: 'state' });
+/** Adds a stack with one resource, and lets `change` add to it. */
+const small = (change: (stack: TerraformStack) => unknown) => (app: App) => {
+  const stack = new TerraformStack(app, 'prod-small');
   new AwsProvider(stack, 'aws');
-  const ports = TerraformIterator.fromList(new TerraformVariable(stack, 'ports', {}).listValue);
-  const group = (id: string, config: SecurityGroupConfig = {}) => new SecurityGroup(stack, id, config);
-  group('none', { count: 0 });
-  group('each', { forEach: ports });
-  group('dynamic', { ingress: ports.dynamic({ protocol: ports.value }) });
-  group('provisioned', { provisioners: [{ type: 'local-exec', command: 'true' }] });
-  group('connected', { connection: { type: 'ssh', host: 'example.org' } });
-  group('imported').importFrom('sg-1');
-  group('moved').moveFromId('aws_security_group.old');
-  const nested = new Construct(stack, 'nested');
-  const late = () => (nested.node.children[0] ?? new SecurityGroup(nested, 'late')) as SecurityGroup;
-  group('lazy', { name: Lazy.stringValue({ produce: () => late().id }) });
-  group('same.id', { name: 'one' });
-  group('sameid', { description: 'two' });
-  group('overridden').addOverride('name', 'other');
-}
+  new SecurityGroup(stack, 'group');
+  change(stack);
+};
+
+test.each([undefined, 'true'])('an error that an aspect adds stops the synthesis, also for cdktf (%s)', (value) => {
+  // `cdktf deploy` sets it, and reads the annotations from files that are written by then.
+  if (value) process.env['CDKTF_CONTINUE_SYNTH_ON_ERROR_ANNOTATIONS'] = value;
+  const visit = (node) => node instanceof SecurityGroup && Annotations.of(node).addError('Groups need a name.');
+  const withAspect = small((stack) => Aspects.of(stack).add({ visit }));
+  expect(() => synthesizeApp(environments, withAspect)).toThrow(/^prod-small\/group: Groups need a name.$/);
+});
+
+test('a warning is reported with its place, and stops nothing', () => {
+  const warned = small((stack) => Annotations.of(stack.node.findChild('group')).addWarning('It has no name.'));
+  expect(synthesizeApp(environments, warned).warnings).toEqual([
+    { stack: 'prod-small', path: 'prod-small/group', message: 'It has no name.' },
+  ]);
+});
+
+test('failed validations of all stacks are reported together', () => {
+  const invalid = (app: App) => {
+    for (const name of ['prod-a', 'prod-b'])
+      new TerraformStack(app, name).node.addValidation({ validate: () => ['No.'] });
+  };
+  expect(() => synthesizeApp(environments, invalid)).toThrow(/^prod-a: No.\nprod-b: No.$/);
+});
 
 test.each([
-  ['an environment', add, 12],
-  ['rare features', addRareFeatures, 1],
-])('we write the same files as CDKTF for %s', (name, add, fewerFiles) => {
-  const [ours, theirs] = [join(outdir, `${name} ours`), join(outdir, `${name} theirs`)];
-  synthesizeApp(environments, add, ours).write();
-  const app = new App({ outdir: theirs });
-  add(app);
-  app.synth();
-  const files = readdirSync(theirs, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name).slice(theirs.length + 1));
-  expect(files.length).toBeGreaterThan(fewerFiles);
-  for (const file of files) expect(contentOf(ours, file)).toEqual(contentOf(theirs, file));
+  ['cdktf', (copy, stack) => new copy.TerraformOutput(stack, 'other', { value: 1 })],
+  ['constructs', (copy, stack) => new copy.Construct(stack, 'other')],
+])('a construct from a second copy of %s is refused', (name, addTo) => {
+  const loaded = Object.entries(require.cache).filter(([file]) => file.includes(`/node_modules/${name}/lib/`));
+  for (const [file] of loaded) delete require.cache[file];
+  const copy = require(name);
+  Object.assign(require.cache, Object.fromEntries(loaded));
+  expect(() =>
+    synthesizeApp(
+      environments,
+      small((stack) => addTo(copy, stack)),
+    ),
+  ).toThrow(`prod-small/other comes from a second copy of ${name}.`);
+});
+
+test('nothing is written before write is called', () => {
+  const folder = join(outdir, 'late');
+  const { write } = synthesizeApp(
+    environments,
+    small(() => {}),
+    folder,
+  );
+  expect(existsSync(folder)).toBe(false);
+  write();
+  expect(Object.keys(JSON.parse(read(folder, 'manifest.json')).stacks)).toEqual(['prod-small']);
 });
 
 test('a stack has its environment, part, folder and dependencies', () => {

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
+import { waiversOf } from '../../../checks/guardrails/check';
 import { guardrails } from '../../../checks/guardrails/index';
-import { checkovConfig, waivers } from '../../../checks/guardrails/waivers';
+import { checkovConfig } from '../../../checks/guardrails/waivers';
 import type { Waiver } from '../../../config/waiver';
+import { example } from '../../example/project';
 
 const read = (file: string) => readFileSync(`${__dirname}/../../../${file}`, 'utf8');
 
@@ -20,7 +22,7 @@ test('docs/guardrails.md names the rules that skip disposable environments', () 
 });
 
 test('.checkov.yaml matches the waivers; `npm start` updates it', () => {
-  expect(read('.checkov.yaml')).toBe(checkovConfig(waivers));
+  expect(read('.checkov.yaml')).toBe(checkovConfig(waiversOf(example)));
 });
 
 test('Checkov skips its waived checks, and the file contains the reasons', () => {

@@ -1,5 +1,6 @@
+import { builtInWaivers } from '../../../checks/guardrails/built-in-waivers';
 import { check } from '../../../checks/guardrails/check';
-import { validateWaivers, waivers } from '../../../checks/guardrails/waivers';
+import { validateWaivers } from '../../../checks/guardrails/waivers';
 import type { Waiver } from '../../../config/waiver';
 import { resource, stackOf } from './findings';
 
@@ -17,8 +18,8 @@ const refusal =
   () =>
     validateWaivers([{ ...of, ...change }], today);
 
-test('the waivers of this repository are valid', () => {
-  expect(() => validateWaivers(waivers, new Date().toISOString().slice(0, 10))).not.toThrow();
+test("Strongroom's own waivers are valid", () => {
+  expect(() => validateWaivers(builtInWaivers, new Date().toISOString().slice(0, 10))).not.toThrow();
 });
 
 test('a waiver is valid until the end of its last day', () => {

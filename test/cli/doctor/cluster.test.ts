@@ -48,7 +48,7 @@ test('add-ons: they must have the versions in config/versions.ts', async () => {
   for (const [addonName, addonVersion] of Object.entries(kubernetes['1.35'].addOns)) {
     await post('/clusters/strongroom-prod/addons', { addonName, addonVersion });
   }
-  expect(await run(addOns)).toEqual({ verdict: 'ok', found: '5 add-ons as in config/versions.ts' });
+  expect(await run(addOns)).toEqual({ verdict: 'ok', found: '5 add-ons as in the program' });
   await post('/clusters/strongroom-prod/addons/coredns', { addonVersion: 'v1.0.0' });
   expect(await run(addOns)).toMatchObject({ verdict: 'warning', found: expect.stringContaining('coredns v1.0.0') });
 });

@@ -35,7 +35,7 @@ const pod = (uid: string, revision = 'vault-new', running = true, ready = runnin
 async function find(answers: Readonly<Record<string, readonly object[] | string>>, startSeconds = 30) {
   fakeKubectl({ 'config view': kubeConfig(ENDPOINT), ...answers });
   const kubectl = await Kubectl.of('strongroom-prod', ENDPOINT);
-  return findPods({ kubectl, token: 'unused', startSeconds });
+  return findPods({ kubectl, token: 'unused', version: tag, startSeconds });
 }
 const STATEFUL_SET = 'get -n vault statefulset vault';
 const POD = 'get -n vault pod vault-1';
@@ -56,7 +56,7 @@ test.each<[object, string]>([
   [set({ observedGeneration: 2 }), 'has not processed the last change of StatefulSet vault'],
   [
     set({ image: 'docker.io/hashicorp/vault:1.0.0' }),
-    `deploys docker.io/hashicorp/vault:1.0.0, but config/versions.ts has ${tag}. Deploy the stack vault-server`,
+    `deploys docker.io/hashicorp/vault:1.0.0, but the program has ${tag}. Deploy the stack vault-server`,
   ],
 ])('case %#: refuses the StatefulSet before it changes any pod', async (statefulSet, reason) => {
   await expect(find({ [STATEFUL_SET]: [statefulSet] })).rejects.toThrow(reason);

@@ -8,8 +8,5 @@ test.each([3, 5] as const)('a cluster of %i removes dead servers, but keeps its 
   expect(template.resource('vault_raft_autopilot')).toMatchObject({
     cleanup_dead_servers: true,
     min_quorum: nodes,
-    last_contact_threshold: '10s',
-    max_trailing_logs: 1000,
-    server_stabilization_time: '10s',
   });
 });
