@@ -165,7 +165,7 @@ function failureOf(error: Error, needs: string, stack: string): Failure {
   if (status === 403) return { state: 'refused', reason: `the token needs ${needs}` };
   if (status === 404) return { state: 'not applied', reason: `apply ${stack} first` };
   // Any other class of error is a defect of this program.
-  if (!status && error.constructor !== Error) throw error;
+  if (!status && !(error instanceof UserError)) throw error;
   return { state: 'failed', reason: error.message.replace(/\s+/g, ' ').trim() };
 }
 

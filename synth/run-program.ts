@@ -22,7 +22,9 @@ export async function runProgram(program: () => unknown): Promise<void> {
 
 function mistakeIn(error: Error): string | undefined {
   const place = placeInProject(error);
-  if (error instanceof UserError || 'syscall' in error) return place ? `${place}: ${error.message}` : error.message;
+  // Node.js names the file that it could not use, or the program that failed.
+  if (error instanceof UserError || 'syscall' in error || 'signal' in error)
+    return place ? `${place}: ${error.message}` : error.message;
   // The loader reports a mistake in the syntax with its place.
   const [, file, line, syntax] = /^(.+?):(\d+):\d+: ERROR: (.*)$/m.exec(error.message) ?? [];
   if (file) return `${relative('.', file)}:${line}: ${syntax}`;

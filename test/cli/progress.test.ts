@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 
 test('a command that goes on after its step has ended does not stop the run', () => {
   const program = `
-    const { Steps } = require('./local/progress');
+    const { Steps } = require('./cli/progress');
     const steps = new Steps();
     let late;
     steps

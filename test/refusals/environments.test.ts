@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { fields } from '../../config/schema/environment';
 import { organizationSchema } from '../../config/schema/organization';
 import { listed, mistakesIn } from '../../constructs/explain';
+import { UserError } from '../../constructs/user-error';
 import { dr } from '../../environments/dr';
 import { organization } from '../../environments/organization';
 import { prod } from '../../environments/prod';
@@ -97,7 +98,7 @@ test.each([
 /** Accepted, or refused with a sentence for each mistake. */
 function expectAnswer(error: Error | undefined): void {
   if (!error) return;
-  expect(error.constructor).toBe(Error);
+  expect(error.constructor).toBe(UserError);
   for (const line of error.message.split('\n')) expect(line).toMatch(/^[\w -]+: .+\.$/s);
 }
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { TerraformStack, Testing } from 'cdktf';
 import fc from 'fast-check';
+import { UserError } from '../../constructs/user-error';
 import { Duration } from '../../constructs/vault/duration';
 import { aws } from './aws';
 import { delivery } from './delivery';
@@ -99,7 +100,10 @@ test.each(props)('%s.%s takes any value, or says in a sentence why not', (name, 
     fc.property(fc.anything(), (value) => {
       const error = refusal(name, prop, value);
       if (error === undefined) return;
-      expect(error).toMatchObject({ constructor: Error, message: expect.stringMatching(/^stack[\w/-]*: \w+.*\.$/s) });
+      expect(error).toMatchObject({
+        constructor: UserError,
+        message: expect.stringMatching(/^stack[\w/-]*: \w+.*\.$/s),
+      });
     }),
     { numRuns: 20 },
   );

@@ -53,7 +53,7 @@ test('a plan of a tenant reads no other state', () => {
 
 test('a database that no tenant connects to is refused', () => {
   const add = (databases: object) => () =>
-    addStacks(Testing.app({ outdir: tmpdir() }), parseEnvironment({ ...staging, databases }));
+    addStacks(Testing.app({ outdir: tmpdir() }), parseEnvironment({ ...staging, databases }), example);
   expect(add({ 'kgc-db': { host: 'postgres.kgc.svc' } })).not.toThrow();
   expect(add({ kgc: { host: 'postgres.kgc.svc' } })).toThrow(
     'staging: databases.kgc: No tenant of this environment connects to it. Correct the name, or remove it.',

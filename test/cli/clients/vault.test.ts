@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { VaultClient } from '../../../cli/clients/vault';
+import { UserError } from '../../../constructs/user-error';
 
 let answer: readonly [status: number, body: string, location?: string];
 const server = createServer((_, response) => {
@@ -18,13 +19,13 @@ test('a response from a proxy is not mistaken for one from Vault', async () => {
   answer = [502, '<html>Bad Gateway</html>'];
   const error: Error = await vault.call('GET', 'sys/health').catch((thrown) => thrown);
   expect(error.message).toMatch(/^http:\S+ answered with status 502 and not as Vault does. Is there a proxy\?$/);
-  expect(error.constructor).toBe(Error);
+  expect(error.constructor).toBe(UserError);
 });
 
 test('if a name has several addresses, the error has the reason for each', async () => {
   const error: Error = await new VaultClient('http://localhost:1').call('GET', 'sys/health').catch((thrown) => thrown);
   expect(error).toMatchObject({ code: 'ECONNREFUSED', message: expect.stringContaining('ECONNREFUSED') });
-  expect(error.constructor).toBe(Error);
+  expect(error.constructor).toBe(UserError);
 });
 
 test('if the name of the leader resolves only in the cluster, the error has the port-forward to use', async () => {

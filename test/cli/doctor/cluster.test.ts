@@ -106,7 +106,12 @@ const identity = {
 };
 const stacks = [
   new SynthesizedStack(identity, {
-    resource: { helm_release: { a: { chart: 'vault' }, b: { chart: '/charts/cert-manager-v1.21.1.tgz' } } },
+    resource: {
+      helm_release: {
+        a: { chart: 'vault', version: '0.34.1' },
+        b: { chart: '/charts/cert-manager-v1.21.1.tgz', version: 'v1.21.1' },
+      },
+    },
   }),
 ];
 const labelled = (chart: string) => ({ metadata: { name: 'x', labels: { 'helm.sh/chart': chart } } });

@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os';
 import { TerraformStack, Testing } from 'cdktf';
 import { Construct } from 'constructs';
 import fc from 'fast-check';
+import { UserError } from '../../../../constructs/user-error';
 import { Duration } from '../../../../constructs/vault/duration';
 import { AwsEngine } from '../../../../constructs/vault/engines/aws-engine';
 import { AzureEngine } from '../../../../constructs/vault/engines/azure-engine';
@@ -95,7 +96,7 @@ test.each(cases)('%s.%s accepts any arguments, or refuses them with a sentence',
       try {
         Reflect.get(object, name).apply(object, args);
       } catch (error) {
-        expect(error).toMatchObject({ constructor: Error, message: expect.stringMatching(/^[\w/ -]+: .*\.$/s) });
+        expect(error).toMatchObject({ constructor: UserError, message: expect.stringMatching(/^[\w/ -]+: .*\.$/s) });
       }
     }),
     { numRuns: 20 },
