@@ -1,2 +1,3 @@
-// The import `strongroom/testing`.
-export {};
+// The import `strongroom/testing`: what the tests of a project ask about its environments.
+export { TestedEnvironment, type TestedFinding } from './checks/tested-environment';
+export type { Operation } from './constructs/vault/acl/operations';
