@@ -5,6 +5,8 @@ import { isExample } from '../config/placeholders';
 const WIDTH = 120;
 const INDENT = '  ';
 
+export const exampleMark = '// An example: replace it.';
+
 /** Returns a value of JSON as TypeScript, on one line. */
 export function literalOf(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(literalOf).join(', ')}]`;
@@ -39,7 +41,7 @@ function linesOf(label: string, value: unknown, indent: string): string[] {
   const examples = examplesIn(value);
   const isLeaf = typeof value !== 'object' || value === null;
   if (isLeaf || (line.length <= WIDTH && (examples === 0 || (examples === 1 && Object.keys(value).length === 1))))
-    return [examples > 0 ? `${line} // An example: replace it.` : line];
+    return [examples > 0 ? `${line} ${exampleMark}` : line];
   const inner = indent + INDENT;
   return Array.isArray(value)
     ? [`${indent}${label}[`, ...value.flatMap((item) => linesOf('', item, inner)), `${indent}],`]

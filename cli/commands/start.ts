@@ -1,11 +1,15 @@
 import { Argument, type Command } from 'commander';
 import { command } from '../command';
 import * as values from '../option-values';
+import { addNewCommand, addTenantCommands, addUpdateCommand } from './project';
 
 /** Commands that write the files of a project, and that run it on this machine. */
 export function addStartCommands(program: Command): void {
   program.commandsGroup('Start:');
+  addNewCommand(program);
   addEnvironmentCommands(program);
+  addTenantCommands(program);
+  addUpdateCommand(program);
 
   command(program, 'up', 'deploy an environment into a region of AWS on this machine, and open a shell there', 'up')
     .summary('deploy an environment on this machine')

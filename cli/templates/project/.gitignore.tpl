@@ -1,0 +1,11 @@
+node_modules
+cdktf.out/
+.strongroom/
+.terraform/
+*.tfstate
+*.tfstate.*
+*.tfplan
+terraform.*.log
+/*.tgz
+!/vendor/
+!/vendor/strongroom-*.tgz

@@ -1,0 +1,2 @@
+/** @type {import('jest').Config} */
+module.exports = { preset: 'ts-jest', roots: ['<rootDir>/test'] };

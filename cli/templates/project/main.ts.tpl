@@ -1,0 +1,4 @@
+import { synth } from 'strongroom';
+import config from './strongroom.config';
+
+synth(config);

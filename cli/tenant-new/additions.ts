@@ -1,0 +1,66 @@
+// What an environment needs for a new tenant: as values, as a change of its file, and as instructions.
+import type { Environment } from '../../config/environment';
+import { isExample } from '../../config/placeholders';
+import { exampleMark, keyOf, literalOf, withItem } from '../source-text';
+import { type DatabaseKind, databaseKinds } from './tenant-source';
+
+export interface NewTenant {
+  readonly name: string;
+  /** @default - it has none */
+  readonly database?: { readonly kind: DatabaseKind; readonly host: string };
+}
+
+/** Entries for three fields of an environment. */
+interface Additions {
+  readonly tenants: readonly string[];
+  readonly namespaces: Readonly<Record<string, object>>;
+  readonly databases: Readonly<Record<string, { readonly host: string }>>;
+}
+
+/** A namespace or a database that the environment has already stays as it is. */
+function additionsFor({ name, database }: NewTenant, { namespaces, databases, network }: Environment): Additions {
+  const connects = database && { [databaseKinds[database.kind].port]: [network.cidr, ...network.databaseCidrs] };
+  return {
+    tenants: [name],
+    namespaces: name in namespaces ? {} : { [name]: { owner: name, ...(connects && { vault: true, connects }) } },
+    databases: !database || `${name}-db` in databases ? {} : { [`${name}-db`]: { host: database.host } },
+  };
+}
+
+/** Returns the environment with the tenant, as input for the schema. */
+export function withTenant(environment: Environment, tenant: NewTenant): object {
+  const { tenants, namespaces, databases } = additionsFor(tenant, environment);
+  return {
+    ...environment,
+    tenants: [...environment.tenants, ...tenants],
+    namespaces: { ...environment.namespaces, ...namespaces },
+    databases: { ...environment.databases, ...databases },
+  };
+}
+
+/** Returns each addition as TypeScript, with its field. */
+export function itemsFor(tenant: NewTenant, environment: Environment): readonly (readonly [keyof Additions, string])[] {
+  const { tenants, ...objects } = additionsFor(tenant, environment);
+  const entries = (['namespaces', 'databases'] as const).flatMap((field) =>
+    Object.entries(objects[field]).map(([key, value]) => [field, `${keyOf(key)}: ${literalOf(value)}`] as const),
+  );
+  return [...entries, ...tenants.map((name) => ['tenants', literalOf(name)] as const)];
+}
+
+/** Returns the file of an environment with the tenant. Returns undefined if a field that must change is not written out there. */
+export function sourceWithTenant(source: string, environment: Environment, tenant: NewTenant): string | undefined {
+  const [, indent] = new RegExp(`^([ \\t]+)name: ['"]${environment.name}['"]`, 'm').exec(source) ?? [];
+  if (indent === undefined) return undefined;
+  const edited = itemsFor(tenant, environment).reduce((text: string | undefined, [field, item]) => {
+    if (text === undefined) return undefined;
+    const [open, empty] = field === 'tenants' ? ['\\[', '[]'] : ['\\{', '{}'];
+    // A new field would replace what the environment gets from elsewhere.
+    const isAbsent =
+      Object.keys(environment[field]).length === 0 && !new RegExp(`^${indent}${field}\\b`, 'm').test(text);
+    const complete = isAbsent ? withItem(text, /^export const \w+(?:: \w+)? = \{/m, `${field}: ${empty}`) : text;
+    return complete && withItem(complete, new RegExp(`^${indent}${field}: ${open}`, 'm'), item);
+  }, source);
+  const { host = '' } = tenant.database ?? {};
+  const marked = (line: string) => (line.includes(literalOf(host)) ? `${line} ${exampleMark}` : line);
+  return isExample(host) ? edited?.replace(/^.*\},(?=\r?$)/gm, marked) : edited;
+}

@@ -1,0 +1,144 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { Environment } from '../../config/environment';
+import { isExample } from '../../config/placeholders';
+import { type Project, readEnvironments } from '../../config/project';
+import { listed, shown } from '../../constructs/explain';
+import { UserError } from '../../constructs/user-error';
+import { loadProject } from '../../synth/load-project';
+import { environmentNamed } from '../../synth/synthesize';
+import { stacksWithoutFindings, withChangedDraft } from '../draft';
+import { refreshGeneratedFiles } from '../generated-files';
+import { counted } from '../output';
+import { keyOf, withImport, withItem } from '../source-text';
+import { writeAll } from '../write-all';
+import { itemsFor, type NewTenant, sourceWithTenant, withTenant } from './additions';
+import { checkTenantName, classOf, type DatabaseKind, databaseKinds, tenantSource } from './tenant-source';
+
+interface TenantNewOptions {
+  readonly env?: readonly string[];
+  readonly database?: string | true;
+  readonly databaseHost?: string;
+}
+
+const indexFile = 'tenants/index.ts';
+const fileOf = ({ name }: Environment) => `environments/${name}.ts`;
+
+/** Writes a tenant, and adds it to environments. Nothing is written unless their stacks have no findings. */
+export function createTenant(name: string, options: TenantNewOptions): void {
+  checkTenantName(name);
+  const tenant = tenantFrom(name, options);
+  const project = loadProject();
+  const file = `tenants/${name}.ts`;
+  if (name in project.tenants) throw new UserError(`tenant: '${name}' exists already. Use another name.`);
+  const taken = [file, `tenants/${name}`].find((path) => existsSync(join(project.root, path)));
+  if (taken) throw new UserError(`tenant: '${name}' is not free, because ${taken} exists. Use another name.`);
+  const chosen = chosenEnvironments(project, options.env);
+  const files = new Map([[file, tenantSource(name, tenant.database?.kind)], ...editsFor(tenant, chosen, project)]);
+  const generated = writeIfValid(files, tenant, chosen, project);
+
+  console.log(`Wrote ${[...files.keys()].join(', ')}, and ${counted(generated.length, 'generated file')}.`);
+  const byHand = instructions(tenant, chosen, files);
+  if (byHand.length > 0) {
+    console.log(['\nThese files cannot be changed safely by a program. Add:', ...byHand].join('\n'));
+  } else
+    console.log(`${name} is a tenant of ${chosen.map((one) => one.name).join(', ')}. The stacks have no findings.`);
+  if (tenant.database && isExample(tenant.database.host))
+    console.log(`The host of ${name}-db is an example. Replace it in ${chosen.map(fileOf).join(', ')}.`);
+  console.log(`\nDeclare its secrets in ${file}. Then run npx strongroom check --write, and commit the files.`);
+}
+
+function tenantFrom(name: string, { database, databaseHost }: TenantNewOptions): NewTenant {
+  if (database === undefined && databaseHost === undefined) return { name };
+  const kind = typeof database === 'string' ? database : 'postgres';
+  if (!Object.hasOwn(databaseKinds, kind))
+    throw new UserError(`--database: ${shown(kind)} is not possible here. Use ${listed(Object.keys(databaseKinds))}.`);
+  return { name, database: { kind: kind as DatabaseKind, host: databaseHost ?? `${name}-db.internal.example` } };
+}
+
+function chosenEnvironments({ environments }: Project, names?: readonly string[]): readonly Environment[] {
+  const given = new Set(names?.flatMap((name) => name.split(',')));
+  if (given.size > 0) return [...given].map((name) => environmentNamed(environments, name));
+  const first = environments.find(({ disposable, production }) => !disposable && !production) ?? environments[0];
+  if (!first) throw new UserError('This project has no environment. Add one first: npx strongroom env new');
+  return [first];
+}
+
+/** An environment can name only a tenant that is listed. */
+function editsFor(tenant: NewTenant, chosen: readonly Environment[], { root }: Project): [string, string][] {
+  const textOf = (path: string) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
+  const { name } = tenant;
+  const index = textOf(indexFile);
+  const listing = withItem(withImport(index, classOf(name), name), /^export const tenants\b[^=]*= \{/m, entryOf(name));
+  if (listing === undefined || new RegExp(`\\b${classOf(name)}\\b`).test(index)) return [];
+  const environments = chosen.flatMap((one): [string, string][] => {
+    const source = sourceWithTenant(textOf(fileOf(one)), one, tenant);
+    return source === undefined ? [] : [[fileOf(one), source]];
+  });
+  return [[indexFile, listing], ...environments];
+}
+
+function entryOf(name: string): string {
+  return `${keyOf(name)}: ${classOf(name)}`;
+}
+
+/** Removes from `files` each change that does not have the intended effect. Returns the generated files that have changed. */
+function writeIfValid(
+  files: Map<string, string>,
+  tenant: NewTenant,
+  chosen: readonly Environment[],
+  project: Project,
+): readonly string[] {
+  const { name } = tenant;
+  const inputs = project.environments.map((one) => (chosen.includes(one) ? withTenant(one, tenant) : one));
+  const alone = new Map([...files].slice(0, 1));
+  const intended = withChangedDraft(project.root, alone, ({ root }) => {
+    const tenants = { ...project.tenants, [name]: require(join(root, `tenants/${name}.ts`))[classOf(name)] };
+    const environments = readEnvironments(inputs, { ...project, tenants });
+    for (const one of chosen) stacksWithoutFindings({ ...project, tenants, environments }, one.name);
+    return environments;
+  });
+  const hasEffect = (path: string, check: (draft: Project) => boolean) => {
+    const some = new Map([...files].filter(([file]) => file === path || file.startsWith('tenants/')));
+    try {
+      return withChangedDraft(project.root, some, check);
+    } catch {
+      return false;
+    }
+  };
+  const isListed = hasEffect(indexFile, ({ tenants }) => name in tenants);
+  for (const one of chosen.filter((one) => files.has(fileOf(one)))) {
+    const isIntended = ({ environments }: Project) =>
+      isDeepStrictEqual(environmentNamed(environments, one.name), environmentNamed(intended, one.name));
+    if (!isListed || !hasEffect(fileOf(one), isIntended)) files.delete(fileOf(one));
+  }
+  if (!isListed) files.delete(indexFile);
+  return withChangedDraft(project.root, files, (draft) => {
+    const undo = writeAll(project.root, files);
+    try {
+      return refreshGeneratedFiles({ ...draft, root: project.root });
+    } catch (error) {
+      undo();
+      throw error instanceof UserError ? new UserError(`${error.message}\nThe tenant was not added.`) : error;
+    }
+  });
+}
+
+function instructions(tenant: NewTenant, chosen: readonly Environment[], written: ReadonlyMap<string, string>) {
+  const { name } = tenant;
+  const listing = [
+    `  ${indexFile}`,
+    `    import { ${classOf(name)} } from './${name}';`,
+    `    to tenants: ${entryOf(name)}`,
+  ];
+  return [
+    ...(written.has(indexFile) ? [] : listing),
+    ...chosen
+      .filter((one) => !written.has(fileOf(one)))
+      .flatMap((one) => [
+        `  ${fileOf(one)}`,
+        ...itemsFor(tenant, one).map(([field, item]) => `    to ${field}: ${item}`),
+      ]),
+  ];
+}
