@@ -1,22 +1,20 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findGoTool, type GoTool } from '../cli/toolchain/go-tool';
-import { finish, type MissingTool, type Progress, type Tool } from '../cli/toolchain/toolchain';
+import { gatekeeperPin } from '../cli/scan/scanners';
+import { finish, type MissingTool, type Progress, type Tool } from '../cli/toolchain/tool';
 import { installPackages } from './debian-packages';
+import { findPinnedTool, type PinnedTool } from './tools';
 
-type Build = Pick<GoTool, 'folder' | 'module' | 'mainPackage' | 'packages' | 'tags' | 'addFiles'>;
+type Build = Pick<PinnedTool, 'folder' | 'module' | 'mainPackage' | 'packages' | 'tags' | 'addFiles'>;
 
-const gatekeeper = { folder: 'gatekeeper', module: 'github.com/open-policy-agent/gatekeeper/v3' };
 const prometheusOperator = { folder: 'monitoring', module: 'github.com/prometheus-operator/prometheus-operator' };
 
 /** cert-manager, Gatekeeper, Prometheus, Velero, and what EKS runs in a cluster, beside its API server, or on its nodes. */
 const programs = {
   coredns: { module: 'github.com/coredns/coredns', mainPackage: './coredns', packages: 800 },
   'cert-manager': { module: 'github.com/cert-manager/cert-manager', mainPackage: './cert-manager', packages: 1300 },
-  gatekeeper: { ...gatekeeper, packages: 1300 },
-  /** Decides as Gatekeeper does, without a cluster. */
-  gator: { ...gatekeeper, mainPackage: '/cmd/gator', packages: 1200 },
+  gatekeeper: { folder: gatekeeperPin.source, module: gatekeeperPin.module, packages: 1300 },
   'prometheus-operator': { ...prometheusOperator, mainPackage: '/cmd/operator', packages: 1250 },
   'prometheus-config-reloader': {
     ...prometheusOperator,
@@ -66,7 +64,7 @@ const programs = {
 export type ClusterProgram = keyof typeof programs;
 
 export function findClusterProgram(name: ClusterProgram, progress: Progress): Promise<Tool | MissingTool> {
-  return findGoTool({ folder: 'cluster', ...programs[name], name, without: `${name} does not run` }, progress);
+  return findPinnedTool({ folder: 'cluster', ...programs[name], name, without: `${name} does not run` }, progress);
 }
 
 /** Compiles the eBPF programs of the network policy agent, with a compiler that is deleted afterwards. Only root can do this. */

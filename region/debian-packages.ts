@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { finish, output, type Progress } from '../cli/toolchain/toolchain';
+import { finish, output, type Progress } from '../cli/toolchain/tool';
 import { UserError } from '../constructs/user-error';
 
 /** Installs as if nothing was installed yet, without the locks of this machine's package manager. */

@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, readdirSync, rmSync, writeFileSync } from 'no
 import { basename, join } from 'node:path';
 import { Child } from '../cli/clients/process';
 import { cacheFolder, intoCache } from '../cli/toolchain/cache';
-import { finish } from '../cli/toolchain/toolchain';
+import { finish } from '../cli/toolchain/tool';
 import { regionFolder } from './namespaces';
 
 const prefix = 'machine-image-';

@@ -1,19 +1,10 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder } from '../cli/toolchain/cache';
-import {
-  findEtcd,
-  findKubernetes,
-  findMoto,
-  findPostgres,
-  findRedis,
-  findVault,
-  type MissingTool,
-  type Progress,
-  type Tool,
-} from '../cli/toolchain/toolchain';
+import type { MissingTool, Progress, Tool } from '../cli/toolchain/tool';
 import { UserError } from '../constructs/user-error';
 import { findClusterProgram } from './cluster-programs';
+import { findEtcd, findKubernetes, findMoto, findPostgres, findRedis, findVault } from './tools';
 
 export const cniFolder = '/usr/lib/cni';
 

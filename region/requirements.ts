@@ -3,7 +3,7 @@ import { totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { chartsOf, imagesOf } from '../cli/list';
 import { cacheFolder } from '../cli/toolchain/cache';
-import { output } from '../cli/toolchain/toolchain';
+import { output } from '../cli/toolchain/tool';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { canCreateCgroups } from './cgroups';
 import { csiImages } from './images/csi-images';

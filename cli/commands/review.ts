@@ -56,7 +56,7 @@ export function addReviewCommands(program: Command): void {
       '[scan...]',
       'terraform, trivy, checkov, kubeconform, gator, pods, images, shellcheck or workflows (default: all of them)',
     )
-    .action(async (names) => (await import('../scan')).scan(names));
+    .action(async (names) => (await import('../scan/scan')).scan(names));
 
   addAclCommands(program);
 

@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder, intoCache } from './cache';
-import { finish, type MissingTool, output, type Progress, type Tool } from './toolchain';
+import { finish, type MissingTool, output, type Progress, type Tool } from './tool';
 
 export interface GoTool {
   /** Name on PATH and in the cache. */
   readonly name: string;
-  /** Folder in `region/pins/` whose go.mod pins it. @default - the name */
-  readonly folder?: string;
+  /** Absolute path of the folder whose go.mod pins it. */
+  readonly source: string;
   /** The module that is pinned. */
   readonly module: string;
-  /** Main package below the module's root, for example `/cmd`. Or a package of ours in `folder`, for example `./coredns`. @default - the root */
+  /** Main package below the module's root, for example `/cmd`. Or a package of ours in `source`, for example `./coredns`. @default - the root */
   readonly mainPackage?: string;
   /** Argument that prints the version of the program on PATH. @default - PATH is not searched: only the pinned version will do */
   readonly versionArgument?: string;
@@ -33,7 +33,7 @@ export async function findGoTool(wanted: GoTool, progress: Progress): Promise<To
   const onPath = versionArgument && versionIn(await output(name, versionArgument));
   if (onPath) return { name, command: [name], version: onPath, from: 'PATH' };
 
-  const source = join(__dirname, '../../region/pins', wanted.folder ?? name);
+  const { source } = wanted;
   const goMod = readFileSync(join(source, 'go.mod'), 'utf8');
   const pinned = new RegExp(`${module} v(\\S+)`).exec(goMod)![1]!;
   const isOurs = mainPackage.startsWith('./');

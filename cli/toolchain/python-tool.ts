@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { cacheFolder, intoCache } from './cache';
-import { finish, type MissingTool, output, type Progress, type Tool } from './toolchain';
+import { finish, type MissingTool, output, type Progress, type Tool } from './tool';
 
 export interface PythonTool {
   /** Of the package. */

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { type MissingTool, output, type Tool } from './toolchain';
+import { type MissingTool, output, type Tool } from './tool';
 
 export interface SystemTool {
   /** Of the program that runs it. */

@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { Child } from '../../cli/clients/process';
-import type { Tool } from '../../cli/toolchain/toolchain';
+import type { Tool } from '../../cli/toolchain/tool';
 import { ask, type DatabaseServerOptions, type DatabaseUser, serverFolder, unprivileged } from './server';
 
 /**

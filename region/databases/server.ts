@@ -3,7 +3,7 @@ import { chownSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { output } from '../../cli/toolchain/toolchain';
+import { output } from '../../cli/toolchain/tool';
 import { UserError } from '../../constructs/user-error';
 import type { KeyPair } from '../authority';
 

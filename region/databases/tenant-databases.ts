@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Tool } from '../../cli/toolchain/toolchain';
+import type { Tool } from '../../cli/toolchain/tool';
 import { UserError } from '../../constructs/user-error';
 import { inProject } from '../../synth/load-project';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';

@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { output, type Progress } from '../../cli/toolchain/toolchain';
+import { output, type Progress } from '../../cli/toolchain/tool';
 import { UserError } from '../../constructs/user-error';
 import { installPackages, resolvePackages } from '../debian-packages';
 import { writeArchive } from './archive';

@@ -1,6 +1,6 @@
-import { findGoTool, type GoTool } from '../../cli/toolchain/go-tool';
 import { charts } from '../../config/versions';
 import { type Image, imageName } from '../../constructs/platform/image';
+import { findPinnedTool, type PinnedTool } from '../tools';
 import type { Recipe } from './images';
 
 const { images } = charts.csiDriver;
@@ -27,11 +27,11 @@ export const csiImages = {
   }),
 } satisfies Record<string, Recipe>;
 
-function asRoot(image: Image, name: string, build: Pick<GoTool, 'folder' | 'module' | 'packages'>): Recipe {
+function asRoot(image: Image, name: string, build: Pick<PinnedTool, 'folder' | 'module' | 'packages'>): Recipe {
   const tool = { ...build, name, mainPackage: `/cmd/${name}`, without: 'the CSI driver does not run' };
   return {
     name: imageName(image),
-    program: { path: `/${name}`, find: (progress) => findGoTool(tool, progress) },
+    program: { path: `/${name}`, find: (progress) => findPinnedTool(tool, progress) },
     config: { Entrypoint: [`/${name}`] },
   };
 }

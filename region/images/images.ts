@@ -1,7 +1,8 @@
-import { findKubernetes, findVault, type MissingTool, type Progress, type Tool } from '../../cli/toolchain/toolchain';
+import type { MissingTool, Progress, Tool } from '../../cli/toolchain/tool';
 import { charts, images as deployed } from '../../config/versions';
 import { type Image, imageName } from '../../constructs/platform/image';
 import { type ClusterProgram, findClusterProgram } from '../cluster-programs';
+import { findKubernetes, findVault } from '../tools';
 
 /** Part of the `config` of an OCI image. */
 export interface ImageConfig {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { findPostgres } from '../../cli/toolchain/toolchain';
 import { Postgres } from '../../region/databases/postgres';
+import { findPostgres } from '../../region/tools';
 import { Skip } from '../e2e/results';
 import { freePort } from '../servers/port';
 import { Gate } from './gate';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ExistingResource } from '../../cli/bootstrap/existing-resources';
 import { Child } from '../../cli/clients/process';
 import { Terraform } from '../../cli/clients/terraform';
-import { findTerraform } from '../../cli/toolchain/toolchain';
+import { findTerraform } from '../../cli/toolchain/terraform-tool';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { missingFor } from '../e2e/missing';
 import { Skip } from '../e2e/results';

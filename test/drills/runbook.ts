@@ -2,7 +2,8 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { findVault, output } from '../../cli/toolchain/toolchain';
+import { output } from '../../cli/toolchain/tool';
+import { findVault } from '../../region/tools';
 import { Skip } from '../e2e/results';
 import { NOT_RUN, type RunbookText, readRunbook, type Section } from './runbook-text';
 

@@ -4,8 +4,9 @@ import { CreateAliasCommand, CreateKeyCommand, KMSClient } from '@aws-sdk/client
 import { awsAccess } from '../../cli/clients/aws';
 import type { VaultClient } from '../../cli/clients/vault';
 import { clusterHealth, type RaftNode } from '../../cli/roll/rolling-restart';
-import { findMoto, findVault, type MissingTool, type Tool } from '../../cli/toolchain/toolchain';
+import type { MissingTool, Tool } from '../../cli/toolchain/tool';
 import type { Environment } from '../../config/environment';
+import { findMoto, findVault } from '../../region/tools';
 import { unsealKeyAlias } from '../../stacks/names';
 import { environmentNamed, synthesize } from '../../synth/synthesize';
 import type { Synthesis } from '../../synth/synthesize-app';

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Terraform } from '../../cli/clients/terraform';
 import type { VaultClient } from '../../cli/clients/vault';
-import type { MissingTool, Tool } from '../../cli/toolchain/toolchain';
+import type { MissingTool, Tool } from '../../cli/toolchain/tool';
 import type { Eks } from '../../region/eks';
 import { environmentNamed, synthesize } from '../../synth/synthesize';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';

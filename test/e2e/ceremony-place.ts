@@ -4,7 +4,7 @@ import { CreateKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { CreateSecretCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
 import { Child } from '../../cli/clients/process';
 import { VaultClient } from '../../cli/clients/vault';
-import type { Tool } from '../../cli/toolchain/toolchain';
+import type { Tool } from '../../cli/toolchain/tool';
 import { recoveryShareName } from '../../stacks/names';
 import { awsVariables } from '../servers/moto';
 import { freePort } from '../servers/port';

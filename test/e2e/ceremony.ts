@@ -6,7 +6,7 @@ import { type CeremonyRecord, RecordFile } from '../../cli/init/record';
 import { ShareStore } from '../../cli/init/share-store';
 import { checkDecryption } from '../../cli/recovery/verify';
 import { RootGeneration } from '../../cli/root/root-token';
-import type { Tool } from '../../cli/toolchain/toolchain';
+import type { Tool } from '../../cli/toolchain/tool';
 import { recoveryShareName } from '../../stacks/names';
 import { CeremonyPlace } from './ceremony-place';
 import { type KeyPair, makeHolders } from './holders';

@@ -1,5 +1,5 @@
 import type { Child } from '../../cli/clients/process';
-import type { Tool } from '../../cli/toolchain/toolchain';
+import type { Tool } from '../../cli/toolchain/tool';
 import { startMoto } from '../../region/moto';
 import { freePort } from './port';
 

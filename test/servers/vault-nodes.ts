@@ -5,7 +5,7 @@ import { Child } from '../../cli/clients/process';
 import { VaultClient } from '../../cli/clients/vault';
 import { poll } from '../../cli/poll';
 import type { RaftNode } from '../../cli/roll/rolling-restart';
-import type { Tool } from '../../cli/toolchain/toolchain';
+import type { Tool } from '../../cli/toolchain/tool';
 import { awsVariables } from './moto';
 import { freePort } from './port';
 import { localConfig, type Place, type VaultRelease } from './vault-config';

@@ -17,7 +17,7 @@ async function find(has: Readonly<Record<string, string>>, versionArgument?: str
   process.env['PATH'] = folder;
   const wanted = {
     name: 'old-vault',
-    folder: 'vault-previous',
+    source: join(__dirname, '../../../region/pins/vault-previous'),
     module: 'github.com/hashicorp/vault',
     packages: 1,
     without: 'no Vault is upgraded',

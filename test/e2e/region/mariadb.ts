@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Child } from '../../../cli/clients/process';
-import type { Tool } from '../../../cli/toolchain/toolchain';
+import type { Tool } from '../../../cli/toolchain/tool';
 import {
   ask,
   type DatabaseServerOptions,

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { findMariadb } from '../../../cli/toolchain/toolchain';
 import { authority, issue } from '../../../region/authority';
 import { regionFolder } from '../../../region/namespaces';
+import { findMariadb } from '../../../region/tools';
 import { requireEmpty } from '../plan-gaps';
 import { type Results, Skip } from '../results';
 import { isRefused, issue as issueUser } from './issued';

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findTerraform } from '../../../cli/toolchain/toolchain';
+import { findTerraform } from '../../../cli/toolchain/terraform-tool';
 import { images } from '../../../config/versions';
 import type { RegionRun } from './region-run';
 

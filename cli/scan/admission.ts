@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { LeftOut, type Say } from '../../cli/progress';
+import { admittedObjects, approvedFolder, refusedObjects } from '../../checks/scans/admission-examples';
 import { UserError } from '../../constructs/user-error';
-import { findClusterProgram } from '../../region/cluster-programs';
 import { customResources } from '../../synth/custom-resources';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
-import { admittedObjects, approvedFolder, refusedObjects } from './admission-examples';
+import { LeftOut, type Say } from '../progress';
 import { podsOfCharts } from './chart-pods';
-import type { Written } from './scans';
+import { findGator } from './scanners';
+import type { Written } from './written';
 
 interface Violation {
   readonly msg: string;
@@ -70,7 +70,7 @@ function hasRules(stack: SynthesizedStack): boolean {
 
 /** Returns a function that decides about objects with the rules in a stack. */
 async function gatekeeper(say: Say) {
-  const gator = await findClusterProgram('gator', say);
+  const gator = await findGator(say);
   if ('sentence' in gator) throw new LeftOut(gator.sentence);
   return (rules: SynthesizedStack, objects: readonly Block[]): readonly Violation[] => {
     const input = [...customResources([rules]), ...objects].map((object) => JSON.stringify(object)).join('\n---\n');

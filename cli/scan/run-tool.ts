@@ -1,10 +1,10 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { Child } from '../../cli/clients/process';
-import { logFolder } from '../../cli/clients/terraform';
-import { LeftOut } from '../../cli/progress';
-import type { MissingTool, Tool } from '../../cli/toolchain/toolchain';
 import { UserError } from '../../constructs/user-error';
+import { Child } from '../clients/process';
+import { logFolder } from '../clients/terraform';
+import { LeftOut } from '../progress';
+import type { MissingTool, Tool } from '../toolchain/tool';
 
 /** Whether a program failed because it could not download something. @param output Of the program. */
 export function needsDownload(output: string): boolean {

@@ -1,10 +1,10 @@
-import { scans } from '../checks/scans/scans';
-import { UserError } from '../constructs/user-error';
-import { inProject } from '../synth/load-project';
-import { defaultOutdir } from '../synth/outdir';
-import { stacksIn } from '../synth/written-stacks';
-import { counted } from './output';
-import { Steps } from './progress';
+import { UserError } from '../../constructs/user-error';
+import { inProject } from '../../synth/load-project';
+import { defaultOutdir } from '../../synth/outdir';
+import { stacksIn } from '../../synth/written-stacks';
+import { counted } from '../output';
+import { Steps } from '../progress';
+import { scans } from './scans';
 
 /** Counts the scans that were left out. */
 class ScanSteps extends Steps {

@@ -1,11 +1,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { parseAllDocuments } from 'yaml';
-import { logFolder, Terraform } from '../../cli/clients/terraform';
-import { LeftOut } from '../../cli/progress';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
-import { needsDownload } from './tool';
+import { logFolder, Terraform } from '../clients/terraform';
+import { LeftOut } from '../progress';
+import { needsDownload } from './run-tool';
 
 /**
  * Lists the pods that the Helm releases of an environment create. Helm renders their charts, without a cluster.
@@ -30,7 +29,7 @@ export async function podsOfCharts(stacks: readonly SynthesizedStack[], director
     terraform: { required_providers: { helm: helm!.config } },
     data: { helm_template: Object.fromEntries(releases.map((release) => [release.name, release])) },
     output: Object.fromEntries(
-      releases.map(({ name }) => [name, { value: `\${data.helm_template.${name}.manifest}` }]),
+      releases.map(({ name }) => [name, { value: workloadsIn(`data.helm_template.${name}.manifest`) }]),
     ),
   };
   mkdirSync(directory, { recursive: true });
@@ -46,15 +45,26 @@ export async function podsOfCharts(stacks: readonly SynthesizedStack[], director
     throw new LeftOut('the Helm provider or a chart cannot be downloaded');
   });
   return releases.flatMap(({ name, namespace }) => {
-    const { after = '' } = output_changes[name] as { readonly after?: string };
-    // js-yaml refuses duplicate keys and indentation that Helm accepts.
-    return parseAllDocuments(after).flatMap((document) => podOf(document.toJS(), namespace));
+    const { after = [] } = output_changes[name] as { readonly after?: readonly Block[] };
+    return after.flatMap((object) => podOf(object, namespace));
   });
 }
 
+/**
+ * Returns a Terraform expression for the workloads in a rendered chart. Terraform parses them, because js-yaml refuses duplicate keys and
+ * indentation that Helm accepts.
+ *
+ * @param manifest Expression for the YAML documents.
+ */
+export function workloadsIn(manifest: string): string {
+  const kinds = 'Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job|CronJob';
+  const isWorkload = `can(regex("(?m)^kind: *\\\\W?(${kinds})\\\\b", document))`;
+  return `\${[for document in split("\\n---\\n", ${manifest}) : yamldecode(document) if ${isWorkload}]}`;
+}
+
 /** The pod of a workload, or nothing. */
-function podOf(object: Block | null, namespace: string): readonly Block[] {
-  const { kind, metadata, spec } = (object ?? {}) as { kind?: string; metadata?: { name: string }; spec?: Workload };
+function podOf(object: Block, namespace: string): readonly Block[] {
+  const { kind, metadata, spec } = object as { kind?: string; metadata?: { name: string }; spec?: Workload };
   const template = spec?.jobTemplate?.spec.template ?? spec?.template;
   if (!kind || !template?.spec) return [];
   // The API server leaves out fields without a value.

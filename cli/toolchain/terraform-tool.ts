@@ -1,0 +1,11 @@
+import { terraformVersion } from '../clients/terraform';
+import type { MissingTool, Tool } from './tool';
+
+/** From PATH only. */
+export async function findTerraform(): Promise<Tool | MissingTool> {
+  const name = 'terraform';
+  return terraformVersion().then(
+    (version) => ({ name, command: [name], version, from: 'PATH' }) as const,
+    ({ message }: Error) => ({ name, sentence: message }),
+  );
+}
