@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
-import { changesOfPages, pageMark, pageOf } from '../../checks/access/markdown';
+import { pageMark, pageOf } from '../../checks/access/markdown';
+import { changesOfPages } from '../../checks/access/page-changes';
 import { accessReport } from '../../checks/access/report';
 import { waiversOf } from '../../checks/guardrails/check';
 import { checkovConfig } from '../../checks/guardrails/waivers';

@@ -1,7 +1,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { changesBetween, changesSinceCommitted, pageOf, writePages } from '../../checks/access/markdown';
+import { changesSinceCommitted, pageOf, writePages } from '../../checks/access/markdown';
+import { changesBetween } from '../../checks/access/page-changes';
 import { accessReport, accessSummary } from '../../checks/access/report';
 import { synthesizeAll } from '../all-stacks';
 import { runProgram } from './run-program';

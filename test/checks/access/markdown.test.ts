@@ -1,4 +1,5 @@
-import { changesBetween, pageOf } from '../../../checks/access/markdown';
+import { pageOf } from '../../../checks/access/markdown';
+import { changesBetween } from '../../../checks/access/page-changes';
 import { accessReport } from '../../../checks/access/report';
 import { hcl, inside, kubernetesRole, type Rules } from './sample-stacks';
 
