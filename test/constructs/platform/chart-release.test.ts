@@ -1,7 +1,6 @@
 import { KmsKey } from '@cdktf/provider-aws/lib/kms-key';
 import fc from 'fast-check';
-import { load } from 'js-yaml';
-import { parse } from 'yaml';
+import { load, YAML11_SCHEMA } from 'js-yaml';
 import { ChartRelease } from '../../../constructs/platform/chart-release';
 import { readValues, valuesText } from '../../../constructs/platform/values-text';
 import { Template } from '../../template';
@@ -41,7 +40,7 @@ test.each(['true', '0123', '2.0', 'no: yes', '- a', '"quoted" \\ back', ' spaced
   },
 );
 
-test('two parsers read any values as they were given', () => {
+test('YAML 1.2 and YAML 1.1 read any values as they were given', () => {
   const pieces = [...' \t\n\n\n\r#:-|"\'\\a1é😀\x00\x7f\x85\xa0\u2028\ufeff', '---', 'on', 'No', 'null', '<<', '1e3'];
   const text = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 6 });
   const { object } = fc.letrec((tie) => ({
@@ -57,10 +56,15 @@ test('two parsers read any values as they were given', () => {
   fc.assert(
     fc.property(object, (values) => {
       const yaml = valuesText(values);
-      expect([load(yaml), parse(yaml, { version: '1.1', merge: false })]).toEqual([values, values]);
+      expect([load(yaml), load(yaml, { schema: YAML11_SCHEMA })]).toEqual([values, values]);
     }),
     { seed: 20261226, numRuns: 1500 },
   );
+});
+
+test('keys that Helm reads as something else are in quotes, and no line is folded', () => {
+  const long = 'word '.repeat(40).trim();
+  expect(valuesText({ on: 1, y: 2, '010': 3, long })).toBe(`"on": 1\n"y": 2\n"010": 3\nlong: "${long}"\n`);
 });
 
 test.each([[new Date(0)], [Number.NaN], [undefined], [() => 1]])('%o in a list is refused', (value) => {
