@@ -30,4 +30,4 @@ $ npx strongroom check --write   # after a change: update the generated files. C
    $ npx strongroom apply __ENVIRONMENT__
    ```
 
-`node_modules/strongroom/docs/add-an-environment.md` has all steps, including the init ceremony.
+`node_modules/strongroom/docs/getting-started.md` has all steps, including the init ceremony.
