@@ -1,4 +1,5 @@
-import { AssumeRoleCommand, GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
+import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
+import { fromTemporaryCredentials } from '@aws-sdk/credential-providers';
 import type { Environment } from '../../config/environment';
 import { UserError } from '../../constructs/user-error';
 
@@ -26,22 +27,15 @@ export function awsAccess({ region }: Pick<Environment, 'region'>) {
  * the credentials before they expire.
  */
 export function awsAccessAs(environment: Pick<Environment, 'region'>, RoleArn: string) {
-  const sts = new STSClient(awsAccess(environment));
   const credentials = async () => {
     const { arn } = await callerIdentity(environment);
-    if (hasAssumed(arn, RoleArn)) return sts.config.credentials();
-    const { Credentials } = await sts
-      .send(new AssumeRoleCommand({ RoleArn, RoleSessionName: 'strongroom' }))
-      .catch((error) => {
-        throw awsRefusal(`${arn} cannot assume the role ${RoleArn}`, error);
-      });
-    const { AccessKeyId = '', SecretAccessKey = '', SessionToken = '', Expiration } = Credentials!;
-    return {
-      accessKeyId: AccessKeyId,
-      secretAccessKey: SecretAccessKey,
-      sessionToken: SessionToken,
-      ...(Expiration && { expiration: Expiration }),
-    };
+    const clientConfig = awsAccess(environment);
+    const masterCredentials = new STSClient(clientConfig).config.credentials;
+    if (hasAssumed(arn, RoleArn)) return masterCredentials();
+    const params = { RoleArn, RoleSessionName: 'strongroom' };
+    return fromTemporaryCredentials({ params, clientConfig, masterCredentials })().catch((error) => {
+      throw awsRefusal(`${arn} cannot assume the role ${RoleArn}`, error);
+    });
   };
   return { ...awsAccess(environment), credentials };
 }

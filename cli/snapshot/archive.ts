@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
+import { extract } from 'tar-stream';
 import { UserError } from '../../constructs/user-error';
 
 /** Metadata in a snapshot. */
@@ -25,8 +26,8 @@ const keyArns = /arn:aws[\w-]*:kms:[\w-]+:\d{12}:key\/(mrk-[0-9a-f]{32}|[0-9a-f-
  *
  * @throws UserError if the snapshot is incomplete or damaged.
  */
-export function openSnapshot(archive: Buffer): SnapshotFacts {
-  const files = filesIn(decompress(archive));
+export async function openSnapshot(archive: Buffer): Promise<SnapshotFacts> {
+  const files = await filesIn(decompress(archive));
   const [metadata, state, checksums, sealed] = ['meta.json', 'state.bin', 'SHA256SUMS', 'SHA256SUMS.sealed'].map(
     (name) => files.get(name),
   );
@@ -55,18 +56,24 @@ function decompress(archive: Buffer): Buffer {
   }
 }
 
-/** @see https://pubs.opengroup.org/onlinepubs/9799919799/utilities/pax.html#tag_20_94_13_06 */
-function filesIn(tar: Buffer): ReadonlyMap<string, Buffer> {
+async function filesIn(tar: Buffer): Promise<ReadonlyMap<string, Buffer>> {
   const files = new Map<string, Buffer>();
-  const text = (at: number, length: number) => tar.toString('latin1', at, at + length).replace(/\0.*$/s, '');
-  for (let at = 0; at + 512 <= tar.length && tar[at] !== 0; ) {
-    const name = text(at, 100);
-    // In octal. Sizes of 8 GiB and more are binary numbers, marked by the first bit.
-    const size = tar[at + 124]! & 0x80 ? tar.readUIntBE(at + 130, 6) : Number.parseInt(text(at + 124, 12), 8);
-    const end = at + 512 + size;
-    if (!(end <= tar.length)) throw new UserError(`The snapshot is truncated: ${name} is incomplete.`);
-    files.set(name, tar.subarray(at + 512, end));
-    at += 512 + Math.ceil(size / 512) * 512;
+  const entries = extract();
+  let unfinished: string | undefined;
+  entries.end(tar);
+  try {
+    for await (const entry of entries) {
+      unfinished = entry.header.name;
+      const chunks: Buffer[] = [];
+      for await (const chunk of entry) chunks.push(chunk as Buffer);
+      // A single chunk is a view of `tar`. Vault's data can have gigabytes, so it is not copied.
+      files.set(unfinished, chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks));
+      unfinished = undefined;
+    }
+  } catch {
+    if (unfinished) throw new UserError(`The snapshot is truncated: ${unfinished} is incomplete.`);
+    if (files.size > 0) throw new UserError(`The snapshot is damaged after ${[...files.keys()].at(-1)}.`);
+    throw new UserError('This is not a Vault snapshot: it is not a tar archive.');
   }
   return files;
 }

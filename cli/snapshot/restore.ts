@@ -11,7 +11,7 @@ import { beforeRestore, type ClusterIdentity, type SnapshotStore, type StoredSna
 /** Takes a snapshot of Vault, and uploads it. @param suffix Suffix of its name. */
 export async function saveSnapshot(vault: VaultClient, store: SnapshotStore, suffix = '') {
   const archive = await transferSnapshot(vault);
-  const facts = openSnapshot(archive);
+  const facts = await openSnapshot(archive);
   return { ...facts, ...(await store.add(archive, await identityOf(vault), suffix)) };
 }
 
@@ -52,7 +52,7 @@ interface RestorePlan extends RestoreProps {
 /** Checks everything that a restore depends on. Changes nothing. */
 export async function planRestore(props: RestoreProps): Promise<RestorePlan> {
   const { vault, snapshot, environment, fromOtherCluster } = props;
-  const facts = openSnapshot(snapshot.archive);
+  const facts = await openSnapshot(snapshot.archive);
   const identity = await identityOf(vault);
   const sameCluster = snapshot.cluster?.id === identity.id;
   if (!sameCluster && !fromOtherCluster) {

@@ -1,11 +1,10 @@
-import { BlockList, isIPv4 } from 'node:net';
+import { IPv4 } from 'ipaddr.js';
 import { UserError } from '../user-error';
 
 /** Whether `text` is an IPv4 CIDR block with all host bits zero, as AWS requires. */
 export function isCidr(text: string): boolean {
-  const [address = '', prefix = '', ...rest] = text.split('/');
-  if (rest.length > 0 || !isIPv4(address) || !/^(\d|[12]\d|3[0-2])$/.test(prefix)) return false;
-  return toNumber(address) % 2 ** (32 - Number(prefix)) === 0;
+  // Comparing the texts also refuses the other notations that the library reads, such as `10.1/16` and `010.0.0.0/8`.
+  return IPv4.isValidCIDR(text) && text === `${IPv4.networkAddressFromCIDR(text)}/${prefixOf(text)}`;
 }
 
 /** Number of addresses in `block`, including the five that AWS reserves in each subnet. */
@@ -14,7 +13,7 @@ export function hostCount(block: string): number {
 }
 
 export function prefixOf(block: string): number {
-  return parse(block).prefix;
+  return Number(block.split('/')[1]);
 }
 
 /** Whether `block` is in a range for private networks (RFC 1918). */
@@ -28,7 +27,7 @@ export function overlap(a: string, b: string): boolean {
 
 /** Whether all addresses of `inner` are also in `outer`. */
 export function isWithin(inner: string, outer: string): boolean {
-  return parse(inner).prefix >= parse(outer).prefix && contains(outer, inner);
+  return prefixOf(inner) >= prefixOf(outer) && contains(outer, inner);
 }
 
 /**
@@ -39,29 +38,17 @@ export function isWithin(inner: string, outer: string): boolean {
  * @throws UserError if `block` has no such subnet.
  */
 export function subnetOf(block: string, newBits: number, index: number): string {
-  const { address, prefix } = parse(block);
+  const [address, prefix] = IPv4.parseCIDR(block);
   if (index >= 2 ** newBits || prefix + newBits > 32) {
     throw new UserError(`${block} has no subnet ${index} of /${prefix + newBits}. Use a larger block.`);
   }
-  return `${toText(address + index * 2 ** (32 - prefix - newBits))}/${prefix + newBits}`;
+  const bytes = Buffer.from(address.toByteArray());
+  bytes.writeUInt32BE(bytes.readUInt32BE() + index * 2 ** (32 - prefix - newBits));
+  return `${bytes.join('.')}/${prefix + newBits}`;
 }
 
+/** Whether `outer` has the address of `inner`. False for tokens and invalid blocks, which schemas pass here too. */
 function contains(outer: string, inner: string): boolean {
-  const block = new BlockList();
-  const { address, prefix } = parse(outer);
-  block.addSubnet(toText(address), prefix);
-  return block.check(toText(parse(inner).address));
-}
-
-function parse(block: string): { address: number; prefix: number } {
-  const [address = '', prefix = ''] = block.split('/');
-  return { address: toNumber(address), prefix: Number(prefix) };
-}
-
-function toNumber(address: string): number {
-  return address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
-}
-
-function toText(address: number): string {
-  return [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join('.');
+  if (!IPv4.isValidCIDR(outer) || !IPv4.isValidCIDR(inner)) return false;
+  return IPv4.parseCIDR(inner)[0].match(IPv4.parseCIDR(outer));
 }

@@ -1,4 +1,4 @@
-import { longestInterval } from '../../constructs/cron';
+import { isCron, longestInterval } from '../../constructs/cron';
 
 test.each([
   ['0 1 * * *', 24],
@@ -12,3 +12,18 @@ test.each([
 ])('with the schedule %s, at most %d hours are between two snapshots', (schedule, hours) => {
   expect(longestInterval(schedule)).toBe(hours);
 });
+
+// General cron libraries differ from Vault and Kubernetes in both lists.
+test.each(['0 0-6,6-12 * * *', '*/15,30 * * * *', '0 1 * JAN mon-fri,fri', '0 1 30 2 1'])(
+  '%s is a schedule',
+  (text) => {
+    expect(isCron(text)).toBe(true);
+  },
+);
+
+test.each(['0 1 * * 7', '0 0 1 * * *', '0 1 L * *', '0 1 * * 1#2', 'H 1 * * *', '0 1 30 2 *'])(
+  '%s is refused',
+  (text) => {
+    expect(isCron(text)).toBe(false);
+  },
+);

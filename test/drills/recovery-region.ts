@@ -167,7 +167,7 @@ async function replicate(prod: Region, dr: Region): Promise<void> {
 
 /** A key that dr would have of its own, and the replica while it is disabled, whatever its primary is then. */
 async function refuseOtherKeys(prod: Region, dr: Region): Promise<void> {
-  const facts = openSnapshot((await stores(prod, dr).copied.read('latest')).archive);
+  const facts = await openSnapshot((await stores(prod, dr).copied.read('latest')).archive);
   await rejects(checkSealKey({ ...dr.environment, seal: {} }, facts), /needs the unseal key/);
   const KeyId = facts.sealKeys[0]!.split('/')[1];
   await dr.kms.send(new DisableKeyCommand({ KeyId }));

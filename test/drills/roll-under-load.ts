@@ -30,7 +30,7 @@ async function rollOnce(world: World, say: Say) {
   await world.untilWhole();
   const takeSnapshot = async () => {
     const archive = await (await world.vault()).transfer('GET', 'sys/storage/raft/snapshot');
-    return `index ${openSnapshot(archive).index}`;
+    return `index ${(await openSnapshot(archive)).index}`;
   };
   const start = Date.now();
   const restarted = await rollingRestart({ ...world.cluster(), takeSnapshot, log: say, timeoutSeconds: 60 });

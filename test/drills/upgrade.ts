@@ -67,7 +67,7 @@ async function rollForward(world: World, older: Tool, newer: Tool, say: Say) {
     await allRun(world, older);
     const archive = await (await world.vault()).transfer('GET', 'sys/storage/raft/snapshot');
     done.push('snapshot');
-    return `index ${openSnapshot(archive).index}`;
+    return `index ${(await openSnapshot(archive)).index}`;
   };
   const nodes = guarded(world.cluster().nodes);
   const start = Date.now();

@@ -67,7 +67,7 @@ class SnapshotDrill {
     this.before = await contentsOf(await this.vault());
     this.saved = await saveSnapshot(this.clientOf(standby.address), this.store);
     const { archive, cluster, name } = await this.store.read('latest');
-    const facts = openSnapshot(archive);
+    const facts = await openSnapshot(archive);
     if (name !== this.saved.name || !cluster || facts.sealKeys.length !== 1) throw new Error(`read back as ${name}`);
     if (facts.nodes.length !== nodes.all.length) throw new Error(`it knows ${facts.nodes.join(', ')} only`);
     const [newest] = await this.store.list();
@@ -95,7 +95,7 @@ class SnapshotDrill {
     const snapshot = await this.latest();
     await refused(this.plan({ ...snapshot, cluster: { name: 'foreign', id: '0' } }, false), 'is from the cluster');
     const kms = new KMSClient(awsAccess(this.run.environment));
-    const KeyId = openSnapshot(snapshot.archive).sealKeys[0]!.split('/').at(-1)!;
+    const KeyId = (await openSnapshot(snapshot.archive)).sealKeys[0]!.split('/').at(-1)!;
     await kms.send(new DisableKeyCommand({ KeyId }));
     await refused(this.plan(snapshot, false), `alias/${unsealKeyAlias(this.run.environment.name)}`).finally(() =>
       kms.send(new EnableKeyCommand({ KeyId })),
@@ -113,7 +113,7 @@ class SnapshotDrill {
     if ((await readValue(await this.vault(), 0)) !== was) throw new Error('the value of the snapshot is not back');
     if (!savedAs.endsWith(beforeRestore)) throw new Error(`what was there is called ${savedAs}`);
     if ((await this.latest()).name !== this.saved?.name) throw new Error('it is the latest now');
-    openSnapshot((await this.store.read(savedAs)).archive);
+    await openSnapshot((await this.store.read(savedAs)).archive);
     return `open and led after ${seconds.toFixed(1)} s; ${savedAs} has what was there`;
   }
 

@@ -35,6 +35,9 @@ export function packed(files: Readonly<Record<string, Buffer>>): Buffer {
     const header = Buffer.alloc(512);
     header.write(name);
     header.write(content.length.toString(8).padStart(11, '0'), 124);
+    header.write('ustar\x0000', 257);
+    const checksum = header.fill(' ', 148, 156).reduce((sum, byte) => sum + byte, 0);
+    header.write(`${checksum.toString(8).padStart(6, '0')}\0`, 148);
     return [header, content, Buffer.alloc((512 - (content.length % 512)) % 512)];
   });
   return gzipSync(Buffer.concat([...blocks, Buffer.alloc(1024)]));

@@ -81,7 +81,17 @@ export class AwsAccount {
     return { principal: this.arn('iam', `role/${name}`), policies: [policyJson(everything)] };
   }
 
-  decide({ grantedTo, ...caller }: Asking, action: string, resource: string, context: Context = {}): Decision {
+  decide(who: Asking, action: string, resource: string, context: Context = {}): Decision {
+    return decide(...this.question(who, action, resource, context));
+  }
+
+  /** A request with all policies that decide it. */
+  question(
+    { grantedTo, ...caller }: Asking,
+    action: string,
+    resource: string,
+    context: Context = {},
+  ): Parameters<typeof decide> {
     const own = this.resourcePolicies.get(resource.startsWith('arn:aws:s3:') ? resource.split('/')[0]! : resource);
     const { Statement = [] } = own ? JSON.parse(own) : {};
     const { principal } = caller;
@@ -90,7 +100,7 @@ export class AwsAccount {
         ? { ...everything, Principal: { AWS: principal } }
         : { ...everything, Principal: '*', Condition: { ArnEquals: { 'aws:PrincipalArn': principal } } };
     const request: Request = { action, resource, context: { ...this.contextOf(resource), ...context } };
-    return decide(request, caller, grantedTo ? policyJson(...Statement, grant) : own);
+    return [request, caller, grantedTo ? policyJson(...Statement, grant) : own];
   }
 
   private get region(): string {

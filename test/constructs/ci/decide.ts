@@ -85,7 +85,8 @@ export function allows(policy: unknown, action: string, { resource, context = {}
   return about.length > 0 && about.every(({ Effect }) => Effect === 'Allow');
 }
 
-function complete({ action, resource, context }: Request, principal: string): Asked {
+/** Adds the condition keys that AWS derives from the caller and the resource. */
+export function complete({ action, resource, context }: Request, principal: string): Asked {
   const own = accountOf(principal);
   const about = own && { 'aws:PrincipalArn': principal, 'aws:PrincipalAccount': own };
   const owner = { 'aws:ResourceAccount': accountOf(resource) || own };

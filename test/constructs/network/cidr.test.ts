@@ -1,3 +1,4 @@
+import { Token } from 'cdktf';
 import { hostCount, isCidr, isPrivate, isWithin, overlap, subnetOf } from '../../../constructs/network/cidr';
 
 test.each(['10.0.0.0/16', '0.0.0.0/0', '192.168.1.1/32'])('%s is a CIDR block', (block) => {
@@ -6,6 +7,13 @@ test.each(['10.0.0.0/16', '0.0.0.0/0', '192.168.1.1/32'])('%s is a CIDR block', 
 
 test.each(['10.0.0.0', '10.0.0.0/33', '10.0.0.1/16', '10.0.0/16', '10.0.0.0/16/1', '10.0.0.0/x', '::/0', ''])(
   "'%s' is not a CIDR block",
+  (block) => {
+    expect(isCidr(block)).toBe(false);
+  },
+);
+
+test.each(['10.1/32', '010.0.0.0/8', '0xa.0.0.0/8', '167772160/8', '10.0.0.0/08', ' 10.0.0.0/8'])(
+  "'%s' is in a notation that AWS refuses",
   (block) => {
     expect(isCidr(block)).toBe(false);
   },
@@ -41,4 +49,8 @@ test('subnetOf computes what cidrsubnet does in Terraform', () => {
 
 test('a subnet outside the block is refused', () => {
   expect(() => subnetOf('10.0.0.0/16', 1, 2)).toThrow('10.0.0.0/16 has no subnet 2 of /17. Use a larger block.');
+});
+
+test.each([Token.asString({}), '10.0.0.300/24', ''])("'%s' is in no block, and has no block in it", (text) => {
+  expect([isPrivate(text), isWithin('10.0.0.0/24', text), overlap(text, '0.0.0.0/0')]).toEqual([false, false, false]);
 });

@@ -14,7 +14,7 @@ export function snapshots(run: RegionRun, results: Results): ListrTask[] {
       await run.kubectl('wait', 'job/snapshot-now', namespace, '--for=condition=Complete', '--timeout=10m');
       const { archive, cluster } = await SnapshotStore.of(run.environment).read('latest');
       if (!cluster?.id) throw new Error('the snapshot does not say which cluster it is of');
-      return `index ${openSnapshot(archive).index}, of cluster '${cluster.name}'`;
+      return `index ${(await openSnapshot(archive)).index}, of cluster '${cluster.name}'`;
     }),
   ];
 }
