@@ -1,7 +1,16 @@
-import { createInterface, type ReadLineOptions } from 'node:readline';
-import { Writable } from 'node:stream';
+import { createInterface } from 'node:readline';
 import { UserError } from '../constructs/user-error';
+import { HiddenInput } from './hidden-input';
+import { encodingOf, exactTextOf, MiB } from './read-input';
 import { withoutControls } from './safe-console';
+
+const maxBytes = MiB;
+const tooLong = 'The answer is larger than 1 MiB, the limit.';
+/** Input that follows Enter this soon is the next line of a paste. */
+const pasteMilliseconds = 100;
+const bracketedPaste = { on: '\u001b[?2004h', off: '\u001b[?2004l' };
+
+const ended = () => new UserError('The input ended before there was an answer, so nothing was done.');
 
 /**
  * Asks for one line. The question goes to standard error, because standard output is for the result.
@@ -10,30 +19,131 @@ import { withoutControls } from './safe-console';
  * @throws UserError if the input ends, or the question is cancelled.
  */
 export async function ask(question: string, interrupted?: AbortSignal): Promise<string> {
-  const answer = await readLine(withoutControls(question), {
-    output: process.stderr,
-    ...(interrupted && { signal: interrupted }),
-  });
-  return answer.trim();
+  for (;;) {
+    const text = withoutControls(question);
+    const lines = process.stdin.isTTY ? await typedLines(text, interrupted) : [await pipedLine(text, interrupted)];
+    const answer = lines.join('\n').trim();
+    if (answer.includes('\n')) console.error('The answer has several lines. Enter one line.');
+    else if (process.stdin.isTTY && answer.includes('\uFFFD'))
+      console.error('The answer is not UTF-8. Set your terminal to UTF-8.');
+    else return answer;
+  }
+}
+
+export interface HiddenOptions {
+  /** Accepts a pasted certificate or key with all its lines. */
+  readonly pem?: boolean;
+  /** What to do about an answer that is refused. @default 'Enter it again.' */
+  readonly otherwise?: string;
 }
 
 /**
- * Asks for one line, and does not show what is typed.
+ * Asks for one line, and does not show what is typed. Asks again if the answer would not arrive as it was meant.
  *
  * @throws UserError if the input ends, for example by ctrl-C.
  */
-export function askHidden(question: string): Promise<string> {
-  const output = new Writable({ write: (_chunk, _encoding, done) => done() });
-  process.stderr.write(withoutControls(question));
-  return readLine('', { output, terminal: true }).finally(() => process.stderr.write('\n'));
+export async function askHidden(question: string, options: HiddenOptions = {}): Promise<string> {
+  const { pem = false, otherwise = 'Enter it again.' } = options;
+  const text = withoutControls(question);
+  if (!process.stdin.isTTY) return pipedLine(text).finally(() => process.stderr.write('\n'));
+  for (;;) {
+    const bytes = await typedHidden(text);
+    const answer = bytes?.toString().replace(/^\n+|\n+$/g, '') ?? '';
+    const { length: lines } = answer.split('\n');
+    const isPem = pem && /^-----BEGIN .*\n-----END [^\n]*-----\s*$/s.test(answer);
+    if (!bytes) console.error(`${tooLong} ${otherwise}`);
+    else if (answer.includes('\uFFFD')) console.error(`The answer is not UTF-8. Check your terminal. ${otherwise}`);
+    else if (/[^\P{Cc}\n\t]/u.test(answer))
+      console.error(`The answer has a key such as an arrow or Escape in it. ${otherwise}`);
+    else if (lines === 1) return answer;
+    else if (!isPem)
+      console.error(
+        `The answer has ${lines} lines${pem ? ', and is not a whole certificate or key' : ''}. ${otherwise}`,
+      );
+    else {
+      console.error(`Read ${lines} lines.`);
+      return `${answer.trimEnd()}\n`;
+    }
+  }
 }
 
-function readLine(question: string, options: Omit<ReadLineOptions, 'input'>): Promise<string> {
-  const terminal = createInterface({ input: process.stdin, ...options });
-  return new Promise<string>((resolve, reject) => {
-    terminal.once('close', () =>
-      reject(new UserError('The input ended before there was an answer, so nothing was done.')),
-    );
-    terminal.question(question, resolve);
-  }).finally(() => terminal.close());
+/** @returns one line, or all lines of a paste */
+function typedLines(question: string, signal?: AbortSignal): Promise<readonly string[]> {
+  const terminal = createInterface({ input: process.stdin, output: process.stderr, ...(signal && { signal }) });
+  const lines: string[] = [];
+  let quiet: NodeJS.Timeout | undefined;
+  return new Promise((resolve, reject) => {
+    terminal.once('close', () => (lines.length > 0 ? resolve([...lines, terminal.line]) : reject(ended())));
+    terminal.on('line', (line) => {
+      lines.push(line);
+      clearTimeout(quiet);
+      quiet = setTimeout(() => terminal.close(), pasteMilliseconds);
+    });
+    terminal.setPrompt(question);
+    terminal.prompt();
+  });
+}
+
+/** Reads a paste to its end, also beyond the limit, so that no part of it reaches the shell. @returns undefined beyond the limit */
+async function typedHidden(question: string): Promise<Buffer | undefined> {
+  const { stdin, stderr } = process;
+  const input = new HiddenInput(maxBytes);
+  let quiet: NodeJS.Timeout | undefined;
+  stdin.setRawMode?.(true);
+  stderr.write(`${stderr.isTTY ? bracketedPaste.on : ''}${question}`);
+  try {
+    await listen((chunk, done) => {
+      clearTimeout(quiet);
+      if (chunk) input.add(chunk);
+      if (input.state === 'cancelled' || (!chunk && input.state !== 'entered')) throw ended();
+      if (input.state === 'entered') quiet = setTimeout(done, pasteMilliseconds);
+    });
+    return input.bytes;
+  } finally {
+    stderr.write(`${stderr.isTTY ? bracketedPaste.off : ''}\n`);
+    stdin.setRawMode?.(false);
+  }
+}
+
+/** Reads one line from a pipe or a file. Later lines stay there for later questions. */
+async function pipedLine(question: string, signal?: AbortSignal): Promise<string> {
+  process.stderr.write(question);
+  let bytes = Buffer.alloc(0);
+  await listen((chunk, done) => {
+    if (!chunk && bytes.length === 0) throw ended();
+    if (!chunk) return done();
+    bytes = Buffer.concat([bytes, chunk]);
+    const newline = Buffer.from(encodingOf(bytes) === 'UTF-16LE' ? [10, 0] : [10]);
+    const at = bytes.indexOf(newline);
+    if ((at < 0 ? bytes.length : at) > maxBytes) throw new UserError(tooLong);
+    if (at < 0) return;
+    done();
+    process.stdin.unshift(bytes.subarray(at + newline.length));
+    bytes = bytes.subarray(0, at + newline.length);
+  }, signal);
+  return exactTextOf({ name: 'The answer', bytes }).replace(/\r?\n$/, '');
+}
+
+/** Passes standard input to `receive` until it calls `done` or throws. The end of the input is a call without a chunk. */
+function listen(receive: (chunk: Buffer | undefined, done: () => void) => void, signal?: AbortSignal): Promise<void> {
+  const { stdin } = process;
+  return new Promise((resolve, reject) => {
+    const stop = (error?: unknown) => {
+      stdin.off('data', pass).off('end', pass).off('error', cancel).pause();
+      signal?.removeEventListener('abort', cancel);
+      if (error) reject(error);
+      else resolve();
+    };
+    const cancel = () => stop(ended());
+    const pass = (chunk?: Buffer | string) => {
+      try {
+        receive(chunk === undefined ? undefined : Buffer.from(chunk), stop);
+      } catch (error) {
+        stop(error);
+      }
+    };
+    if (stdin.readableEnded || signal?.aborted) return cancel();
+    signal?.addEventListener('abort', cancel);
+    stdin.on('data', pass).on('end', pass).on('error', cancel).resume();
+  });
 }

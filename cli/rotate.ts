@@ -1,4 +1,3 @@
-import { UserError } from '../constructs/user-error';
 import { synthesizeOne } from '../synth/synthesize';
 import type { VaultClient } from './clients/vault';
 import { connect } from './clients/vault-connection';
@@ -7,6 +6,7 @@ import {
   type DeclaredSecret,
   declaredSecrets,
   generateValues,
+  namedSecrets,
   type Outcome,
   outcomesOf,
   printOutcomes,
@@ -22,16 +22,13 @@ interface RotateOptions {
 /** For a daily job: it fails while a secret is overdue that only a person can renew. */
 export async function rotate(environment: string, { secret: paths, json }: RotateOptions): Promise<void> {
   const { stacks } = synthesizeOne(environment);
-  const declared = declaredSecrets(stacks);
-  const unknown = paths?.find((path) => !declared.some((secret) => secret.path === path));
-  if (unknown !== undefined) {
-    throw new UserError(
-      `--secret: no stack of ${environment} declares '${unknown}'. Write <mount>/<path>, for example ${declared[0]?.path}.`,
-    );
-  }
+  const secrets = namedSecrets(environment, declaredSecrets(stacks), paths);
   const { vault } = await connect(stacks);
-  const secrets = declared.filter(({ path }) => !paths || paths.includes(path));
-  printOutcomes(await rotateOverdue(vault, secrets), json);
+  const outcomes = await rotateOverdue(vault, secrets);
+  printOutcomes(outcomes, json);
+  if (outcomes.some(({ state, reason }) => reason && (state === 'overdue' || state === 'due soon'))) {
+    console.error(`To enter new values: npx strongroom seed ${environment} --secret <path> --replace`);
+  }
 }
 
 /**

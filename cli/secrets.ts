@@ -29,6 +29,18 @@ export function declaredSecrets(stacks: readonly SynthesizedStack[]): readonly D
   return secrets.sort(byPath);
 }
 
+/** The secrets that `--secret` names. @param paths @default - all @throws UserError if no stack declares one of them. */
+export function namedSecrets<Secret extends { readonly path: string }>(
+  environment: string,
+  declared: readonly Secret[],
+  paths: readonly string[] | undefined,
+): readonly Secret[] {
+  const unknown = paths?.find((path) => !declared.some((secret) => secret.path === path));
+  if (unknown === undefined) return declared.filter(({ path }) => !paths || paths.includes(path));
+  const example = declared[0] ? `, for example ${declared[0].path}` : '';
+  throw new UserError(`--secret: no stack of ${environment} declares '${unknown}'. Write <mount>/<path>${example}.`);
+}
+
 function byPath(a: { readonly path: string }, b: { readonly path: string }): number {
   return a.path < b.path ? -1 : 1;
 }
@@ -112,6 +124,7 @@ export async function generateValues(vault: VaultClient, fields: KvFields, now: 
  * Writes a new version, unless the secret has changed in the meantime.
  *
  * @param current Current version. 0 if the secret has no value yet.
+ * @param method `PATCH` keeps the fields that `values` does not have.
  * @returns whether the version was written.
  */
 export async function writeVersion(
@@ -119,9 +132,10 @@ export async function writeVersion(
   { mount, name }: DeclaredSecret,
   current: number,
   values: Values,
+  method: 'POST' | 'PATCH' = 'POST',
 ): Promise<boolean> {
   try {
-    await vault.expect('POST', `${mount}/data/${name}`, { body: { options: { cas: current }, data: values } });
+    await vault.expect(method, `${mount}/data/${name}`, { body: { options: { cas: current }, data: values } });
     return true;
   } catch (error) {
     if (error instanceof VaultRefusal && error.message.includes('check-and-set parameter did not match')) return false;
@@ -132,7 +146,7 @@ export async function writeVersion(
 /** Result of a command for one secret. */
 export interface Outcome extends Partial<Pick<SecretStatus, 'class' | 'ageDays' | 'limitDays'>> {
   readonly path: string;
-  readonly state: 'seeded' | 'existed' | 'skipped' | 'rotated' | Freshness | Failure['state'];
+  readonly state: 'seeded' | 'existed' | 'skipped' | 'rotated' | 'replaced' | Freshness | Failure['state'];
   /** What to do about it. */
   readonly reason?: string;
 }
@@ -204,5 +218,5 @@ export function printOutcomes(
 function coloured(state: Outcome['state']): string {
   if (failures.includes(state)) return colour.red(state);
   if (['skipped', 'due soon', 'no value'].includes(state)) return colour.yellow(state);
-  return ['seeded', 'rotated'].includes(state) ? colour.green(state) : state;
+  return ['seeded', 'rotated', 'replaced'].includes(state) ? colour.green(state) : state;
 }

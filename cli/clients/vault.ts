@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { UserError } from '../../constructs/user-error';
 import { printable } from '../output';
 
-export type Method = 'GET' | 'PUT' | 'POST' | 'DELETE' | 'LIST';
+export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE' | 'LIST';
 
 export interface Answer {
   readonly status: number;
@@ -71,7 +71,11 @@ export class VaultClient {
   async call(method: Method, path: string, options: CallOptions = {}): Promise<Answer> {
     const { token = this.token, body, seconds = 5, wrapTtl } = options;
     const bytes = body && Buffer.from(JSON.stringify(body));
-    const headers = { ...(token && { 'X-Vault-Token': token }), ...(wrapTtl && { 'X-Vault-Wrap-TTL': wrapTtl }) };
+    const headers = {
+      ...(token && { 'X-Vault-Token': token }),
+      ...(wrapTtl && { 'X-Vault-Wrap-TTL': wrapTtl }),
+      ...(method === 'PATCH' && { 'Content-Type': 'application/merge-patch+json' }),
+    };
     const answer = await this.send(method, path, seconds, bytes, headers);
     return { status: answer.status, body: this.parse(answer) };
   }

@@ -67,12 +67,19 @@ export function addDeployCommands(program: Command): void {
     'write the first values of all secrets that have none: random ones, and those that you are asked for',
     'seed dev --dry-run',
   )
-    .summary('write the first values of secrets')
+    .summary('write the first values of secrets, or replace one')
     .argument(...environment)
-    .option('--from-stdin', 'read answers from standard input: {"<mount>/<path>": {"<field>": "<value>"}}')
+    .option('--secret <path...>', 'only these secrets, as <mount>/<path>')
+    .option(
+      '--from <file>',
+      'read values from JSON or YAML: {"<mount>/<path>": {"<field>": "<value>"}}. With one --secret, also from .env',
+    )
+    .option('--from-stdin', 'read the same from standard input')
+    .option('--value-file <field=file...>', 'read the value of a field of one --secret from a file')
+    .option('--replace [field...]', 'replace fields of one --secret that has values (default: those that you give)')
     .option(...dryRun)
     .option(...json)
-    .action(async (name, options) => (await import('../seed')).seed(name, options));
+    .action(async (name, options) => (await import('../seed/seed')).seed(name, options));
 
   addPipelineCommands(program);
 

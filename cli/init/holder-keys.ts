@@ -1,8 +1,10 @@
-import { readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { config, type Key, readKeys } from 'openpgp';
+import { config, type Key } from 'openpgp';
 import type { Environment } from '../../config/environment';
 import { UserError } from '../../constructs/user-error';
+import { type Input, readFileInput } from '../read-input';
+import { keyLimit, keysIn, unsupportedCurve } from './openpgp-keys';
 
 /** A holder of a recovery share, with an OpenPGP key that was checked. */
 export interface Holder {
@@ -38,36 +40,47 @@ export async function readHolders(
   return found;
 }
 
-function readKey(name: string, folder: string, key: string): string {
+function readKey(name: string, folder: string, key: string): Input {
   const file = join(folder, `${key}.asc`);
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
+  if (!existsSync(file)) {
     throw new UserError(
       `${name}: the file ${file} cannot be read. Ask the holder for the output of gpg --armor --export ${key}, and save it there.`,
     );
   }
+  try {
+    return readFileInput(file, keyLimit);
+  } catch (error) {
+    throw new UserError(`${name}: ${(error as Error).message}`);
+  }
 }
 
 /**
- * @param armored One armored public key.
+ * @param content One public key, in any form that {@link keysIn} reads.
  * @throws UserError that says why a share cannot be encrypted with the key.
  */
-export async function checkKey(name: string, fingerprint: string | undefined, armored: string): Promise<Holder> {
+export async function checkKey(
+  name: string,
+  fingerprint: string | undefined,
+  content: Input | string,
+): Promise<Holder> {
   const refuse = (reason: string): never => {
-    throw new UserError(`${name}: the key ${fingerprint ?? ''} ${reason}`);
+    throw new UserError(`${name}: the key ${fingerprint ? `${fingerprint} ` : ''}${reason}`);
   };
-  const [key, ...others] = await readKeys({ armoredKeys: armored }).catch(() =>
-    refuse('is not an armored OpenPGP key. Export it again with gpg --armor --export.'),
-  );
-  if (!key || others.length > 0) return refuse('shares its file with other keys. Save each key in a file of its own.');
-  const actual = key.getFingerprint().toUpperCase();
-  if (fingerprint && actual !== fingerprint) return refuse(`is not in its file, which has the key ${actual}.`);
-  if (key.isPrivate()) {
+  // A redirection in Windows PowerShell changes what gpg writes.
+  const again = `Export it again: gpg --armor --output <file> --export ${fingerprint ?? name}`;
+  const keys = await keysIn(content);
+  const [key, ...others] = keys;
+  if (!key) return refuse(`is not a complete OpenPGP key, whether armored, binary or in base64. ${again}`);
+  if (keys.some((one) => one.isPrivate())) {
     return refuse(
       'is a private key. Treat it as leaked: ask the holder for a new key pair, and for its public key only.',
     );
   }
+  if (others.length > 0) return refuse('shares its file with other keys. Save each key in a file of its own.');
+  const actual = key.getFingerprint().toUpperCase();
+  if (fingerprint && actual !== fingerprint) return refuse(`is not in its file, which has the key ${actual}.`);
+  const curve = unsupportedCurve(key);
+  if (curve) return refuse(`uses the curve ${curve}, which is not supported. ${strongKeys}`);
   const owner = key.getUserIDs()[0] ?? '';
   if (/[\p{Cc}\p{Cf}]/u.test(owner)) {
     return refuse(
@@ -84,7 +97,7 @@ export async function checkKey(name: string, fingerprint: string | undefined, ar
   const encryptionKeys = await findEncryptionKeys(key);
   if (encryptionKeys.length === 0) return refuse('has no valid subkey for encryption. Ask the holder to add one.');
   const weak = [key, ...encryptionKeys].map(weakness).find(Boolean);
-  if (weak) return refuse(`uses ${weak}, which is too weak. Use Curve25519, or RSA with at least ${minRsaBits} bits.`);
+  if (weak) return refuse(`uses ${weak}, which is too weak. ${strongKeys}`);
   return {
     name,
     fingerprint: actual,
@@ -106,6 +119,7 @@ async function findEncryptionKeys(key: Key): Promise<readonly KeyOrSubkey[]> {
 }
 
 const minRsaBits = 3072;
+const strongKeys = `Use Curve25519, or RSA with at least ${minRsaBits} bits.`;
 
 function weakness(key: KeyOrSubkey): string | undefined {
   const { algorithm, bits = 0 } = key.getAlgorithmInfo();

@@ -1,13 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { text } from 'node:stream/consumers';
-import { armor, decrypt, decryptKey, enums, readMessage, readPrivateKey } from 'openpgp';
+import { armor, decrypt, decryptKey, enums, readMessage } from 'openpgp';
 import { UserError } from '../../constructs/user-error';
 import { recoveryShareName } from '../../stacks/names';
 import { synthesizeOne } from '../../synth/synthesize';
 import { awsAccessAs } from '../clients/aws';
 import { sha256 } from '../init/ceremony';
+import { keyLimit, keysIn } from '../init/openpgp-keys';
 import { ShareStore } from '../init/share-store';
 import { askHidden } from '../prompt';
+import { type Input, KiB, readFileInput, readStandardInput, textOf } from '../read-input';
 import { checkShare } from '../root/share-attempt';
 
 interface VerifyOptions {
@@ -24,6 +24,8 @@ export async function verify(name: string, options: VerifyOptions): Promise<void
   if ([key, ciphertext, shareFromStdin].filter(Boolean).length !== 1) {
     throw new UserError('Use exactly one of --key <file>, --ciphertext and --share-from-stdin.');
   }
+  const share = shareFromStdin ? await readStandardInput({ bytes: 64 * KiB, of: 'a recovery share' }) : undefined;
+  const privateKey = key ? readFileInput(key, keyLimit) : undefined;
   const { environment } = synthesizeOne(name);
   const holders = environment.recovery?.holders ?? {};
   const found = holders[holder];
@@ -33,8 +35,8 @@ export async function verify(name: string, options: VerifyOptions): Promise<void
       `${name} has no holder '${holder}'. ${names ? `Use one of ${names}.` : 'It has no holders at all.'}`,
     );
   }
-  if (shareFromStdin) {
-    checkShare(await text(process.stdin));
+  if (share) {
+    checkShare(textOf(share));
     console.log(`The input is a recovery share. gpg has decrypted it, so it is the one of '${holder}'.`);
     return;
   }
@@ -44,41 +46,34 @@ export async function verify(name: string, options: VerifyOptions): Promise<void
   if (sha256(stored.ciphertext) !== stored.version) {
     throw new UserError(`The secret ${secret} was changed: it does not have the share that strongroom wrote.`);
   }
-  if (!key) {
+  if (!privateKey) {
     const bytes = new Uint8Array(Buffer.from(stored.ciphertext, 'base64'));
     // With the checksum that old versions of gpg require.
     process.stdout.write(armor(enums.armor.message, bytes, undefined, undefined, undefined, true));
     return;
   }
   const askPassphrase = () => askHidden(`Passphrase of ${key} (hidden): `);
-  await checkDecryption(stored.ciphertext, readKey(key), found.fingerprint, askPassphrase);
+  await checkDecryption(stored.ciphertext, privateKey, found.fingerprint, askPassphrase);
   console.log(`The secret ${secret} has the share that strongroom wrote, and this key decrypts it.`);
-}
-
-function readKey(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    throw new UserError(`--key: the file '${file}' cannot be read. Name the file with the armored private key.`);
-  }
 }
 
 /**
  * Decrypts a share, and checks that it is one. Nothing else gets it.
  *
+ * @param content Private keys, in any form that {@link keysIn} reads.
  * @param fingerprint Expected fingerprint of the key. @default - any key
  * @param askPassphrase Called if the key has a passphrase.
  * @throws UserError if the key is another one, the passphrase is wrong, or the share cannot be decrypted.
  */
 export async function checkDecryption(
   ciphertext: string,
-  armoredKey: string,
+  content: Input | string,
   fingerprint: string | undefined,
   askPassphrase: () => Promise<string>,
 ): Promise<void> {
-  const locked = await readPrivateKey({ armoredKey }).catch(() => {
-    throw new UserError('The file has no armored private key. Export it with gpg --armor --export-secret-keys.');
-  });
+  const keys = (await keysIn(content)).filter((key) => key.isPrivate());
+  const locked = keys.find((key) => key.getFingerprint().toUpperCase() === fingerprint) ?? keys[0];
+  if (!locked) throw new UserError('The file has no private key. Export it with gpg --armor --export-secret-keys.');
   const actual = locked.getFingerprint().toUpperCase();
   if (fingerprint && actual !== fingerprint) {
     throw new UserError(`The file has the key ${actual}, but the share is encrypted for ${fingerprint}. Use that key.`);

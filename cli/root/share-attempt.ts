@@ -174,9 +174,20 @@ function progressIn({ progress, required, t }: Readonly<Record<'progress' | 'req
   return { given: progress, needed: required ?? t };
 }
 
-/** A share as Vault encrypted it: 33 bytes in hexadecimal. @throws UserError that does not repeat the text. */
+/**
+ * Reads a share of 33 bytes, in hexadecimal or base64, with or without the label that `vault operator` prints before it.
+ *
+ * @returns the share in hexadecimal
+ * @throws UserError that does not repeat the text.
+ */
 export function checkShare(text: string): string {
-  const share = text.trim();
-  if (/^[0-9a-f]{66}$/.test(share)) return share;
+  const share = text.trim().replace(/^((Recovery|Unseal) )?Key \d+: */, '');
+  if (/^[0-9a-f]{66}$/i.test(share)) return share.toLowerCase();
+  // The first 44 digits of a share in hexadecimal are also valid base64.
+  if (/^[a-z0-9+/]{44}$/i.test(share) && /[^0-9a-f]/i.test(share)) return Buffer.from(share, 'base64').toString('hex');
+  if (/^(-----BEGIN PGP MESSAGE|w[U-Zc][\w+/]{100}|c1[0-9a-f]{200})/.test(share)) {
+    throw new UserError('This share is still encrypted. Decrypt it with gpg --decrypt, and give the result.');
+  }
+  if (share.includes('\n')) throw new UserError('This is not a recovery share: it has several lines. Give one share.');
   throw new UserError('This is not a recovery share. A share has 66 hexadecimal digits.');
 }

@@ -39,7 +39,7 @@ test('seed --from-stdin writes nothing if an answer is wrong', async () => {
     'seed dev --from-stdin',
     '{"kgc/none":{"key":"known-to-nobody"}}',
   );
-  expect(stderr).toContain("Standard input: no stack declares 'kgc/none'. Nothing was written.");
+  expect(stderr).toContain("Standard input, line 1: no stack declares 'kgc/none'. Nothing was written.");
   expect([status, stdout, written()]).toEqual([1, '', []]);
 });
 
@@ -68,4 +68,28 @@ test('rotate --secret reads only this secret', async () => {
   expect([status, stdout]).toEqual([0, expect.stringContaining('1 secret, 1 fresh')]);
   const lines = stub.requests.slice(before).map(({ line }) => line);
   expect(lines.filter((line) => line.includes('/metadata/'))).toEqual(['GET kgc/metadata/api-credentials']);
+});
+
+test('seed --secret takes a .env file, and says when it has not used the values', async () => {
+  const seed = async (days: number | undefined, flags = '') => {
+    reply = (line) => (line.startsWith('GET') ? metadata({ fields: 'key=asked' }, days) : {});
+    const before = written().length;
+    const { stdout } = await strongroom(`seed dev --secret kgc/api-credentials --from-stdin${flags}`, `KEY=${SECRET}`);
+    return {
+      stdout,
+      sent: written()
+        .slice(before)
+        .map(({ line, body }) => [line, body.data]),
+    };
+  };
+  expect((await seed(undefined)).sent).toEqual([['POST kgc/data/api-credentials', { key: SECRET }]]);
+  expect(await seed(1)).toEqual({ stdout: expect.stringContaining('given values were not written'), sent: [] });
+  expect((await seed(1, ' --replace')).sent).toEqual([['PATCH kgc/data/api-credentials', { key: SECRET }]]);
+});
+
+test('seed refuses too much input before it asks Vault', async () => {
+  const before = stub.requests.length;
+  const { status, stderr } = await strongroom('seed dev --from-stdin', 'a'.repeat(3 * 2 ** 20));
+  expect([status, stub.requests.length]).toEqual([1, before]);
+  expect(stderr).toContain('Standard input is larger than 2 MiB');
 });

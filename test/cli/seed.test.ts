@@ -1,5 +1,6 @@
 import { declaredSecrets } from '../../cli/secrets';
-import { findWaiting, parseAnswers, type Seedable, seedableRoots, seedableSecret, seedWaiting } from '../../cli/seed';
+import { findWaiting, seedWaiting } from '../../cli/seed/seed';
+import { type Seedable, seedableRoots, seedableSecret } from '../../cli/seed/seedables';
 import { asked, random, text, writtenAt } from '../../constructs/vault/engines/kv-field';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
 import { metadata, type Reply, type Request, vaultStub } from './vault-stub';
@@ -49,40 +50,6 @@ const asksAnd = (line: string) => stub.requests.filter((request) => request.line
 test('a stack declares the secrets whose metadata it writes', () => {
   expect(declaredSecrets([stack]).map(({ path }) => path)).toEqual(['metadata/kv/x', 'shop/api', 'shop/pay/stripe']);
   expect(declaredSecrets([stack]).slice(1)).toEqual([api, stripe]);
-});
-
-describe('answers', () => {
-  const seedables = [api, stripe].map(seedableSecret);
-  const waiting = [{ ...seedables[0]!, fields: { key: asked, secret: asked, created_at: writtenAt } }];
-  const parse = (given: unknown) =>
-    parseAnswers(typeof given === 'string' ? given : JSON.stringify(given), seedables, waiting);
-
-  test('with exactly the asked fields are accepted', () => {
-    expect(parse({ 'shop/api': { key: 'a', secret: 'b' } }).get('shop/api')).toEqual({ key: 'a', secret: 'b' });
-  });
-
-  test('for secrets that have values already are ignored', () => {
-    expect(() => parse({ 'shop/pay/stripe': { whatever: 'clear' } })).not.toThrow();
-  });
-
-  test.each([
-    ['clear', 'this is not valid JSON of the form {"<mount>/<path>": {"<field>": "<value>"}}.'],
-    [[], 'this is not valid JSON of the form'],
-    [{ 'shop/api': 'clear' }, 'this is not valid JSON of the form'],
-    [{ 'shop/api': { key: 1, secret: 'clear' } }, 'this is not valid JSON of the form'],
-    [{ 'shop/other': { key: 'clear' } }, "no stack declares 'shop/other'"],
-    [{ 'shop/api': { key: 'clear' } }, "'shop/api' needs values for key, secret. Given: key."],
-    [{ 'shop/api': { key: '', secret: 'clear' } }, "'shop/api' needs values for key, secret. Given: secret."],
-    [
-      { 'shop/api': { key: 'clear', secret: 'clear', more: 'clear' } },
-      'needs values for key, secret. Given: key, secret, more.',
-    ],
-    [{ 'shop/api': { key: 'clear', secret: 'b', created_at: 'clear' } }, 'Given: key, secret, created_at.'],
-  ])('that are wrong are refused, without their values in the message: %j', (given, message) => {
-    expect(() => parse(given)).toThrow(message);
-    expect(() => parse(given)).toThrow('Nothing was written.');
-    expect(() => parse(given)).not.toThrow('clear');
-  });
 });
 
 describe('seeding', () => {
@@ -186,6 +153,15 @@ describe('a configuration with credentials', () => {
     const vault = await answering({ 'GET auth/oidc/config': { data: { ...config, oidc_client_id: 'there' } } });
     expect(await client!.write(vault, {})).toBe(false);
     expect(stub.requests).toHaveLength(1);
+  });
+
+  test('can have its ID and secret replaced together', async () => {
+    const present = { ...config, oidc_client_id: 'wrong' };
+    const vault = await answering({ 'GET auth/oidc/config': { data: present }, 'POST auth/oidc/config': {} });
+    const values = { oidc_client_id: 'strongroom', oidc_client_secret: 'given' };
+    const stored = await client!.stored(vault);
+    expect([stored?.together, await stored?.replace(values)]).toEqual([true, true]);
+    expect(asksAnd('POST auth/oidc/config')[0]?.body).toEqual({ ...config, ...values });
   });
 
   test('has the secret of the Azure application rotated at once', async () => {

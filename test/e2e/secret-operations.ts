@@ -12,7 +12,8 @@ import {
   type Values,
   writeVersion,
 } from '../../cli/secrets';
-import { findWaiting, seedableSecret, seedWaiting } from '../../cli/seed';
+import { findWaiting, seedWaiting } from '../../cli/seed/seed';
+import { seedableSecret } from '../../cli/seed/seedables';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Results } from './results';
 import { answersTo, checkValues, refused, same, secretsAmong, states } from './secret-checks';

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { generateKey, type KeyOptions, type PrivateKey, type PublicKey, revokeKey } from 'openpgp';
 import { checkKey, readHolders } from '../../../cli/init/holder-keys';
+import { savedAs } from '../saved-as';
 
 const curve: KeyOptions = { type: 'ecc', curve: 'curve25519Legacy', userIDs: [{ name: 'Ann' }] };
 const longAgo = { date: new Date('2020-01-01'), keyExpirationTime: 86_400 };
@@ -82,7 +83,7 @@ test('a key with another fingerprint is refused', async () => {
 test('a private key is refused, and so is a text without a key', async () => {
   const { privateKey } = await make();
   await expect(check(privateKey)).rejects.toThrow('is a private key. Treat it as leaked');
-  await expect(checkKey('ann', 'F', 'no key')).rejects.toThrow('is not an armored OpenPGP key');
+  await expect(checkKey('ann', 'F', 'no key')).rejects.toThrow('is not a complete OpenPGP key');
 });
 
 const recovery = (fingerprints: Readonly<Record<string, string | undefined>>) => ({
@@ -116,4 +117,58 @@ test('without a fingerprint, the file has the name of the holder', async () => {
   writeFileSync(join(folder, 'eve.asc'), publicKey.armor());
   const [eve] = await readHolders(recovery({ eve: undefined }), folder);
   expect(eve?.fingerprint).toBe(fingerprintOf(publicKey));
+});
+
+/** A public key from gpg. OpenPGP.js cannot generate one with this curve. */
+const brainpool = `
+mFMEay+snxMJKyQDAwIIAQEHAgMEf0z8sN77AxDEE4id2QfjZq8kILSZpJCAY+9lQi8oS/Ix4zQbjeAN95l1wopyqQliI+JS7nnn/bV7eU7Hu7uz
+EbQZYnAyNTYgPGJwMjU2QGV4YW1wbGUub3JnPoiPBBMTCAA4FiEE4uzU2ccoT3ekqrRb0Vm35/17TxUFAmsvrJ8CGwMFCwkIBwIGFQoJCAsCBBYC
+AwECHgECF4AACgkQ0Vm35/17TxV/8wD/bdAlX0U0uquKVgj1me8teTQQ+arz0u8yKpaxEqxnL+4A+MTcZC4NKUu3uIs9nsjnDHij2/rhJRqN1a/0
+0pSIPmG4VwRrL6yfEgkrJAMDAggBAQcCAwRQ9hXKxhcDstlIYZKY863IFg+j/2Y+n4xqnDRsfnySmwimjbzC50N3AoZ+AAMHmvynjEh9qFbhP91I
+Qq0WCuZmAwEIB4h4BBgTCAAgFiEE4uzU2ccoT3ekqrRb0Vm35/17TxUFAmsvrJ8CGwwACgkQ0Vm35/17TxXxsQD/TYmCmFsEY7kY0OA8rt0LpHJu
+He5tP0d3KW0hcHXvLGUA/iGcwoMljzTCMcFqnq/0XlpJ4XZjsnuvZXI/RDiYOD3h`;
+
+describe('the file of a key', () => {
+  let ann: Awaited<ReturnType<typeof make>>;
+  beforeAll(async () => {
+    ann = await make();
+  });
+  const base64 = (content: string | Uint8Array) => Buffer.from(content).toString('base64');
+  const read = async (content: string | Uint8Array) => {
+    writeFileSync(join(folder, 'ann.asc'), content);
+    return (await readHolders(recovery({ ann: undefined }), folder))[0];
+  };
+
+  test.each(Object.entries(savedAs))('is read armored or in base64, saved as %s', async (_, save) => {
+    const [armored, bytes] = [ann.publicKey.armor(), ann.publicKey.write()];
+    const mailed = `Here it is:\n\n${armored.replace(/^/gm, '  ')}\nAnn\n`;
+    for (const text of [armored, mailed, base64(bytes), base64(bytes).replace(/.{76}/g, '$&\n'), base64(armored)]) {
+      expect(await read(save(text))).toEqual(await check(ann.publicKey));
+    }
+  });
+
+  test('is read in binary form', async () => {
+    expect(await read(ann.publicKey.write())).toEqual(await check(ann.publicKey));
+  });
+
+  test('is refused with a second key, in each form', async () => {
+    const both = [ann.publicKey, (await make()).publicKey];
+    for (const content of [
+      both.map((key) => key.armor()).join(''),
+      both.map((key) => base64(key.write())).join('\n'),
+      Buffer.concat(both.map((key) => key.write())),
+    ]) {
+      await expect(read(content)).rejects.toThrow('ann: the key shares its file with other keys.');
+    }
+    await expect(read(ann.publicKey.armor() + ann.privateKey.armor())).rejects.toThrow('is a private key.');
+  });
+
+  test('is refused if it is cut off or too large', async () => {
+    await expect(read(ann.publicKey.armor().slice(0, 300))).rejects.toThrow('is not a complete OpenPGP key');
+    await expect(read(Buffer.alloc(5 * 2 ** 20))).rejects.toThrow(/^ann: .* is larger than 4 MiB/);
+  });
+
+  test('is refused with the name of a curve that is not supported', async () => {
+    await expect(read(brainpool)).rejects.toThrow('uses the curve brainpoolP256r1, which is not supported.');
+  });
 });

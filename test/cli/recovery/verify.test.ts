@@ -1,5 +1,6 @@
 import { createMessage, encrypt, generateKey, type PrivateKey } from 'openpgp';
 import { checkDecryption } from '../../../cli/recovery/verify';
+import { checkShare } from '../../../cli/root/share-attempt';
 import { runProgram, SECRET } from '../run-program';
 
 const share = 'a1'.repeat(33);
@@ -29,7 +30,7 @@ test('each reason why a share cannot be checked is reported, without the share',
       ({ message }: Error) => message,
     );
   const ciphertext = await encryptFor(ann);
-  expect(await check(ciphertext, 'no key')).toMatch(/^The file has no armored private key\./);
+  expect(await check(ciphertext, 'no key')).toMatch(/^The file has no private key\./);
   expect(await check(ciphertext, bob.armor(), fingerprintOf(ann))).toBe(
     `The file has the key ${fingerprintOf(bob)}, but the share is encrypted for ${fingerprintOf(ann)}. Use that key.`,
   );
@@ -56,3 +57,25 @@ test.each<[options: readonly string[], input: string, status: number, output: st
   },
   60_000,
 );
+
+test('the key is found among several, in binary form', async () => {
+  const keys = await Promise.all(['Ann', 'Bob'].map((name) => generateKey({ userIDs: [{ name }], format: 'object' })));
+  const bytes = Buffer.concat(keys.map(({ privateKey }) => privateKey.write()));
+  const bob = keys[1]!.privateKey;
+  const checked = checkDecryption(await encryptFor(bob), { name: 'keys', bytes }, fingerprintOf(bob), noPassphrase);
+  await expect(checked).resolves.toBeUndefined();
+});
+
+test('a share is read in each form that Vault prints', () => {
+  const base64 = Buffer.from(share, 'hex').toString('base64');
+  const forms = [share.toUpperCase(), base64, `\nRecovery Key 2: ${base64}\n`];
+  expect(forms.map(checkShare)).toEqual([share, share, share]);
+});
+
+test('a share that is cut off, repeated or still encrypted is refused', async () => {
+  const { privateKey } = await generateKey({ userIDs: [{ name: 'Ann' }], format: 'object' });
+  const encrypted = await encryptFor(privateKey);
+  expect(() => checkShare(share.slice(0, 44))).toThrow('A share has 66 hexadecimal digits.');
+  expect(() => checkShare(`${share}\n${share}`)).toThrow('it has several lines');
+  expect(() => checkShare(encrypted)).toThrow('This share is still encrypted.');
+});

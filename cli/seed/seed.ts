@@ -1,0 +1,126 @@
+import { UserError } from '../../constructs/user-error';
+import type { KvFields } from '../../constructs/vault/engines/kv-field';
+import { synthesizeOne } from '../../synth/synthesize';
+import type { VaultClient } from '../clients/vault';
+import { connect } from '../clients/vault-connection';
+import { counted } from '../output';
+import { shownKey } from '../read-entries';
+import { askedFields, generateValues, namedSecrets, type Outcome, outcomesOf, printOutcomes } from '../secrets';
+import { type Answers, askAnswers, listed, valuesFor } from './answers';
+import { type Given, readGiven, type Sources } from './given';
+import { replaceValues } from './replace';
+import { type Seedable, seedablesOf } from './seedables';
+
+interface SeedOptions extends Sources {
+  readonly secret?: readonly string[];
+  /** Fields to replace, or true for those that get a value. */
+  readonly replace?: readonly string[] | true;
+  readonly dryRun?: boolean;
+  readonly json?: boolean;
+}
+
+type Waiting = Seedable & { readonly fields: KvFields };
+
+export async function seed(environment: string, options: SeedOptions): Promise<void> {
+  const { secret: paths, replace, dryRun, json } = options;
+  const only = paths?.length === 1 ? paths[0] : undefined;
+  if (replace && !only) throw new UserError('--replace needs one --secret <mount>/<path>.');
+  const input = await beforeWriting(() => readGiven(options, only));
+  const { stacks } = synthesizeOne(environment);
+  const declared = seedablesOf(stacks);
+  const seedables = namedSecrets(environment, declared, paths);
+  const given = input && (await beforeWriting(() => givenFor(seedables, declared, input)));
+  const { address, vault } = await connect(stacks);
+  console.error(`Reading the secrets of ${environment} from Vault at ${address}`);
+  if (replace) {
+    if (given?.size === 0) throw new UserError(`The input has no values for '${only}'. Nothing was written.`);
+    const named = replace === true ? undefined : replace;
+    printOutcomes(await replaceValues(vault, seedables[0]!, { named, given: given?.get(only!), dryRun }), json);
+    return;
+  }
+  const { waiting, settled } = await findWaiting(vault, seedables);
+  const answers = given
+    ? await beforeWriting(() => answersFor(waiting, given))
+    : await askAnswers(process.stdin.isTTY && !dryRun ? waiting : []);
+  const outcomes = dryRun ? waiting.map((one) => planned(one, answers)) : await seedWaiting(vault, waiting, answers);
+  const unused = `given values were not written. To replace a value: npx strongroom seed ${environment} --secret <path> --replace`;
+  const explained = (one: Outcome) =>
+    one.state === 'existed' && given?.has(one.path) ? { ...one, reason: unused } : one;
+  printOutcomes([...settled, ...outcomes].map(explained), json);
+}
+
+/** Adds to a mistake in the input that it had no effect. */
+async function beforeWriting<Result>(work: () => Result | Promise<Result>): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    throw error instanceof UserError ? new UserError(`${error.message} Nothing was written.`) : error;
+  }
+}
+
+/** The values for the selected secrets, by path. @throws UserError if there are values for an unknown secret. */
+function givenFor(selected: readonly Seedable[], declared: readonly Seedable[], input: readonly Given[]) {
+  const [all, wanted] = [declared, selected].map((secrets) => new Set(secrets.map(({ path }) => path)));
+  const unknown = input.find(({ path }) => !all!.has(path));
+  if (unknown) throw new UserError(`${unknown.place}: no stack declares ${shownKey(unknown.path)}.`);
+  const given = new Map(input.filter(({ path }) => wanted!.has(path)).map((one) => [one.path, one]));
+  const others = input.length - given.size;
+  if (others > 0) console.error(`Ignoring the values of ${counted(others, 'secret')} that --secret does not name`);
+  return given;
+}
+
+/** Values for secrets that have some already are not used. */
+function answersFor(waiting: readonly Waiting[], given: ReadonlyMap<string, Given>): Answers {
+  const answered = waiting.filter(({ path }) => given.has(path));
+  return new Map(answered.map(({ path, fields }) => [path, valuesFor(given.get(path)!, fields)]));
+}
+
+function planned({ path, fields }: Waiting, answers: Answers) {
+  const asked = askedFields(fields);
+  const generated = Object.keys(fields).filter((field) => !asked.includes(field));
+  const gets = answers.has(path) ? 'has values for' : 'asks for';
+  const reason = `${path}: seed ${gets} ${listed(asked)}, and generates ${listed(generated)}`;
+  return { path, state: 'no value', asked, generated, reason } as const;
+}
+
+/** Finds out what has no values yet. Writes nothing. */
+export async function findWaiting(
+  vault: VaultClient,
+  seedables: readonly Seedable[],
+): Promise<{ readonly waiting: readonly Waiting[]; readonly settled: readonly Outcome[] }> {
+  const waiting: Waiting[] = [];
+  const outcomes = await outcomesOf(
+    seedables,
+    ({ needs }) => needs,
+    async (seedable) => {
+      const fields = await seedable.missing(vault);
+      if (fields) waiting.push({ ...seedable, fields });
+      return { state: 'existed' } as const;
+    },
+  );
+  return { waiting, settled: outcomes.filter(({ path }) => !waiting.some((one) => one.path === path)) };
+}
+
+/** Writes first values. Never replaces existing ones. */
+export function seedWaiting(
+  vault: VaultClient,
+  waiting: readonly Waiting[],
+  answers: Answers,
+  now = new Date(),
+): Promise<readonly Outcome[]> {
+  return outcomesOf(
+    waiting,
+    ({ needs }) => needs,
+    async (one): Promise<Omit<Outcome, 'path'>> => {
+      const given = answers.get(one.path);
+      if (!given && askedFields(one.fields).length > 0) {
+        return {
+          state: 'skipped',
+          reason: 'only a person has the values. Enter them in a terminal, or use --from, --from-stdin or --value-file',
+        };
+      }
+      const values = { ...(await generateValues(vault, one.fields, now)), ...given };
+      return { state: (await one.write(vault, values)) ? 'seeded' : 'existed' };
+    },
+  );
+}
