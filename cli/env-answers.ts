@@ -1,4 +1,3 @@
-import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { z } from 'zod';
 import { type Answers, costCentreOf, newEnvironment, proposals } from '../config/new-environment';
 import type { Project } from '../config/project';
@@ -6,6 +5,7 @@ import { mistakesIn } from '../constructs/explain';
 import { UserError } from '../constructs/user-error';
 import { refuseName } from './env-files';
 import { answersTo } from './questions';
+import { mistakeAt, readEntries } from './read-entries';
 import { MiB, readFileInput, textOf } from './read-input';
 import { camelCase } from './source-text';
 
@@ -77,10 +77,9 @@ export function answersIn(file: string): Partial<Answers> {
 
 /** Every value is a text, so that an account ID keeps its zeros. */
 function yamlIn(file: string): unknown {
-  const text = textOf(readFileInput(file, { bytes: MiB, of: 'answers' }));
-  try {
-    return load(text, { schema: FAILSAFE_SCHEMA });
-  } catch (error) {
-    throw new UserError(`${file} is not valid YAML: ${(error as Error).message.split('\n', 1)[0]}`);
-  }
+  const input = readFileInput(file, { bytes: MiB, of: 'answers' });
+  const entries = readEntries(input.name, textOf(input));
+  const empty = entries.find(({ value }) => value === '');
+  if (!empty) return Object.fromEntries(entries.map(({ key, value }) => [key, typeof value === 'string' ? value : {}]));
+  throw mistakeAt(input.name, empty.line, `'${empty.key}' has no value. Put a value that begins with # in quotes.`);
 }
