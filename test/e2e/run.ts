@@ -4,6 +4,7 @@ import { checkAccount } from './account';
 import { checkWorkflow } from './check-workflow';
 import { allApplications, withoutOperators } from './delivery/settings';
 import { checkInRegion } from './in-region';
+import { checkPackage } from './package/package';
 import { wholePlatform } from './platform/settings';
 import { Results } from './results';
 import { prepareRunFolder } from './run-folder';
@@ -14,6 +15,7 @@ runProgram(async () => {
   const env = { ...process.env };
   const results = new Results();
   const parts: Readonly<Record<string, () => Promise<unknown>>> = {
+    package: () => checkPackage(results, env),
     account: () => checkAccount(results),
     up: () => checkUp(results, env),
     region: () => checkInRegion('region', results, env),
