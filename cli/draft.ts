@@ -42,7 +42,8 @@ function inDraft<Result>(
   const folder = realpathSync(mkdtempSync(join(parent, '.strongroom-draft-')));
   try {
     prepare(folder);
-    writeAll(folder, files);
+    // After an interruption the folder stays, and must not be committed.
+    writeAll(folder, new Map([...files, ['.gitignore', '*\n']]));
     return work(inFolder(folder, loadProject));
   } finally {
     rmSync(folder, { recursive: true, force: true });

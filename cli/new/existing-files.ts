@@ -27,7 +27,7 @@ export function manifestOfFolder(root: string): Manifest | undefined {
   if (exists(root, '') && !statSync(root).isDirectory()) throw new UserError(`${root} is a file. Name a folder.`);
   if (exists(root, configFile)) {
     throw new UserError(
-      `${root} is a project already, so nothing was changed. To add to it, run npx strongroom env new or npx strongroom tenant new.`,
+      `${root} is a project already, so nothing was changed. Add to it with env new or tenant new, or name another folder: npx strongroom new ../acme-platform`,
     );
   }
   const text = textIn(root, 'package.json');
