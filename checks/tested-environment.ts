@@ -7,8 +7,9 @@ import { type Operation, operations } from '../constructs/vault/acl/operations';
 import { needsSudo } from '../constructs/vault/acl/sudo-paths';
 import { findProjectRoot } from '../synth/load-project';
 import { synthesize } from '../synth/synthesize';
+import { isInEngine } from './access/engine-path';
 import { type AccessPrincipal, principalsOf } from './access/principals';
-import { isInEngine, pathsIn, usersOf } from './access/readers';
+import { pathsIn, usersOf } from './access/readers';
 import { type AccessReport, accessReport } from './access/report';
 import { checkStacks } from './guardrails/check';
 
