@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { checkStacks } from '../checks/guardrails/check';
 import { synthesize } from '../synth/synthesize';
 
-/** What `npm start` does, without printing: every environment synthesized and checked. */
+/** What `cdktf synth` runs: every environment synthesized and checked. */
 const outdir = mkdtempSync(join(tmpdir(), 'strongroom-bench-'));
 const { stacks, write } = synthesize({ outdir });
 checkStacks(stacks);

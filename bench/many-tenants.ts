@@ -11,8 +11,8 @@ import { random, writtenAt } from '../constructs/vault/engines/kv-field';
 import { Workload } from '../constructs/vault/workload';
 import { addStacks } from '../stacks/environment-stacks';
 import { TenantStack } from '../stacks/tenant-stack';
+import { loadProject } from '../synth/load-project';
 import { synthesizeApp } from '../synth/synthesize-app';
-import { example, loadEnvironments } from '../test/example/project';
 
 /** As large as KGC: three secrets, two workloads, twenty rules. */
 function tenant(name: string): Tenant {
@@ -51,11 +51,12 @@ function tenant(name: string): Tenant {
 
 /** An environment with as many more tenants as the argument says, synthesized, checked and summed up as `npm start` does. */
 const outdir = mkdtempSync(join(tmpdir(), 'strongroom-bench-'));
-const environment = loadEnvironments().find(({ name }) => name === 'prod')!;
+const project = loadProject();
+const environment = project.environments.find(({ name }) => name === 'prod')!;
 const { stacks, write } = synthesizeApp(
   [environment],
   (app) => {
-    addStacks(app, environment, example);
+    addStacks(app, environment, project);
     for (let index = 0; index < Number(process.argv[2]); index += 1) {
       new TenantStack(app, environment, `tenant-${index}`, tenant(`team-${index}`));
     }

@@ -3,27 +3,35 @@ import { join } from 'node:path';
 
 export interface Usage {
   readonly wallSeconds: number;
-  readonly userSeconds: number;
+  readonly cpuSeconds: number;
   readonly peakMegabytes: number;
 }
 
 /**
- * Runs a program of this folder as a process of its own, several times after one warm-up, and answers the median of each figure.
+ * Runs programs of this folder in turn, several times after one warm-up, so that a slow minute of the machine affects all of them.
  *
- * @param program With its arguments, as on a command line.
- * @throws Error when the program fails.
+ * @param programs Each with its arguments, as on a command line.
+ * @returns the median of each figure, for each program.
+ * @throws Error when a program fails.
  */
-export async function measure(program: string, runs: number): Promise<Usage> {
-  await runOnce(program);
-  const usages: Usage[] = [];
-  for (let run = 0; run < runs; run += 1) usages.push(await runOnce(program));
-  const median = (figure: keyof Usage) =>
-    usages.map((usage) => usage[figure]).sort((a, b) => a - b)[Math.floor(runs / 2)]!;
-  return {
-    wallSeconds: median('wallSeconds'),
-    userSeconds: median('userSeconds'),
-    peakMegabytes: median('peakMegabytes'),
-  };
+export async function measure(programs: readonly string[], runs: number): Promise<readonly Usage[]> {
+  const usages = programs.map((): Usage[] => []);
+  for (let run = 0; run <= runs; run += 1) {
+    console.error(run === 0 ? 'warming up' : `run ${run} of ${runs}`);
+    for (const [index, program] of programs.entries()) {
+      const usage = await runOnce(program);
+      if (run > 0) usages[index]!.push(usage);
+    }
+  }
+  return usages.map((all) => {
+    const median = (figure: keyof Usage) =>
+      all.map((usage) => usage[figure]).sort((a, b) => a - b)[Math.floor(runs / 2)]!;
+    return {
+      wallSeconds: median('wallSeconds'),
+      cpuSeconds: median('cpuSeconds'),
+      peakMegabytes: median('peakMegabytes'),
+    };
+  });
 }
 
 function runOnce(program: string): Promise<Usage> {
@@ -46,7 +54,7 @@ function runOnce(program: string): Promise<Usage> {
       if (code !== 0 || !usage) return reject(new Error(`bench/${program} exited with ${code}`));
       resolve({
         wallSeconds: (performance.now() - started) / 1000,
-        userSeconds: usage.userCPUTime / 1e6,
+        cpuSeconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
         peakMegabytes: usage.maxRSS / 1024,
       });
     });
