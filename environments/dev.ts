@@ -1,4 +1,5 @@
 import type { EnvironmentInput } from 'strongroom';
+import { dairyNamespaces } from '../tenants/smart-dairy/applications';
 
 export const dev = {
   name: 'dev',
@@ -26,6 +27,7 @@ export const dev = {
     staging: { owner: 'myapp' },
     development: { owner: 'myapp' },
   },
+  externalNamespaces: ['ecommerce', 'jenkins', ...dairyNamespaces('dev', 'staging', 'prod')],
   gitops: {},
   tenants: ['ecommerce', 'gitops', 'kgc', 'smart-dairy'],
   tags: { 'cost-centre': 'cc-1003' },

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { rootCertificates } from 'node:tls';
 import type { EnvironmentInput } from 'strongroom';
+import { dairyNamespaces } from '../tenants/smart-dairy/applications';
 
 /** Authority that signs the certificates of the databases. A region on one machine has its own, and names its file. */
 const { STRONGROOM_REGION_CA: file } = process.env;
@@ -35,6 +36,14 @@ export const local = {
   // Tests create pods that break rules.
   admission: { enforcement: 'warn' },
   namespaces: { kgc: { owner: 'kgc', vault: true } },
+  externalNamespaces: [
+    'ecommerce',
+    'development',
+    'staging',
+    'production',
+    'jenkins',
+    ...dairyNamespaces('dev', 'staging', 'prod'),
+  ],
   tenants: ['ecommerce', 'gitops', 'kgc', 'smart-dairy'],
   tags: { 'cost-centre': 'cc-0000' },
 } satisfies EnvironmentInput;

@@ -48,6 +48,7 @@ export const prod = {
     'payment-service': { owner: 'smart-dairy', ...withDatabase },
     production: { owner: 'myapp', callers: { 8080: ['load-balancer'] } },
   },
+  externalNamespaces: ['jenkins', 'notification-service'],
   gitops: {},
   tenants: ['ecommerce', 'gitops', 'kgc', 'smart-dairy'],
   tags: { 'cost-centre': 'cc-1001' },

@@ -1,4 +1,5 @@
 import type { EnvironmentInput } from 'strongroom';
+import { dairyNamespaces } from '../tenants/smart-dairy/applications';
 
 export const staging = {
   name: 'staging',
@@ -22,6 +23,7 @@ export const staging = {
     kgc: { owner: 'kgc', vault: true },
     staging: { owner: 'myapp' },
   },
+  externalNamespaces: ['ecommerce', 'jenkins', ...dairyNamespaces('staging')],
   gitops: {},
   tenants: ['ecommerce', 'gitops', 'kgc', 'smart-dairy'],
   tags: { 'cost-centre': 'cc-1002' },

@@ -1,4 +1,4 @@
-import type { App } from 'cdktf';
+import { type App, TerraformStack } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import type { Environment } from '../config/environment';
 import type { Project } from '../config/project';
@@ -28,6 +28,7 @@ import { TenantStack } from './tenant-stack';
 import { namesTakenTwice } from './unique-names';
 import { VaultServerStack } from './vault-server-stack';
 import { VaultStack } from './vault-stack';
+import { addWarnings } from './warnings';
 
 /**
  * Adds every stack of one environment to `app`. Their dependencies are the order of applies, which `cdktf.out/manifest.json` has.
@@ -94,6 +95,12 @@ export function addStacks(
   }
   checkDatabases(environment, ofTenants);
   extend(extensionOf(app, environment, network.vpcId));
+  const stacks = app.node.children.filter((one) => one instanceof TerraformStack);
+  addWarnings(
+    environment,
+    stacks.filter((one) => one.node.id.startsWith(`${given.name}-`) && one !== bootstrap),
+    folders,
+  );
 }
 
 function checkDatabases({ name, databases }: Environment, ofTenants: readonly IConstruct[]): void {

@@ -24,12 +24,13 @@ interface MountInputs {
   readonly rawOverrides: { readonly path?: unknown };
 }
 
-/** Returns the mounts among constructs. A mount at its default path has one segment, and is left out. */
+/** Returns the mounts among constructs. */
 export function mountsIn(constructs: readonly IConstruct[]): readonly Mount[] {
   return constructs.flatMap((resource) => {
     if (!(resource instanceof TerraformResource) || !MOUNT_TYPE.test(resource.terraformResourceType)) return [];
     const { rawOverrides, pathInput, backendInput, typeInput, optionsInput } = resource as unknown as MountInputs;
-    const path = rawOverrides.path ?? pathInput ?? backendInput;
+    const byDefault = typeInput ?? resource.terraformResourceType.split('_')[1];
+    const path = rawOverrides.path ?? pathInput ?? backendInput ?? byDefault;
     if (typeof path !== 'string') return [];
     return {
       resource,

@@ -63,7 +63,8 @@ function mountsAbove(name: string): readonly string[] {
   return segments.slice(1).map((_, index) => `${kind}${segments.slice(0, index + 1).join('/')}'`);
 }
 
-function nameInVault(node: IConstruct): string | undefined {
+/** Returns kind and name of the object that a construct creates, such as `policy 'shop'`. */
+export function nameInVault(node: IConstruct): string | undefined {
   const [mount] = mountsIn([node]);
   if (mount) return `${mount.isAuthMethod ? 'auth method' : 'mount'} '${mount.path}'`;
   for (const kind of kinds) {

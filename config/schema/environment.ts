@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { shown } from '../../constructs/explain';
-import { accountId, isUrl, region, registry, text } from '../../constructs/formats';
+import { accountId, isUrl, namespace, region, registry, text } from '../../constructs/formats';
 import { stages } from '../../constructs/vault/stage';
 import { admission } from './admission';
 import { backup } from './backup';
@@ -38,6 +38,8 @@ export const fields = z.strictObject({
   admission: admission.prefault({}),
   /** Namespaces of applications, by name. @default - none */
   namespaces: namespaces.default({}),
+  /** Namespaces that their teams create, and from which workloads log in to Vault. Each needs the label `vault-client=true`. @default - none */
+  externalNamespaces: distinct(namespace).default([]),
   /** HTTPS from the internet to namespaces with the caller `load-balancer`. @default - none */
   ingress: ingress.optional(),
   /** The KMS key that unseals Vault. */

@@ -15,7 +15,7 @@ export const namespaces = z.record(
   z.strictObject({
     /** Team that answers for it. */
     owner: text(/^[A-Za-z\d]([\w.-]{0,61}[A-Za-z\d])?$/, 'the value of a label. Write a name without blanks.'),
-    /** Whether the example tenants run their applications here, with images from the account's registry. @default false */
+    /** Whether tenants run their applications here. They get these namespaces in `applications` of their props. @default false */
     applications: z.boolean().default(false),
     /** Whether its pods can connect to Vault. @default - if a Deployment of this program needs it */
     vault: z.boolean().default(false),

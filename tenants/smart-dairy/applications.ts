@@ -13,3 +13,8 @@ export function named(name: string, stage: Stage | 'test'): string {
 export function inSql(name: string, stage: Stage | 'test'): string {
   return named(name, stage).replaceAll('-', '_');
 }
+
+/** Namespaces of all applications at these stages. */
+export function dairyNamespaces(...stages: readonly Stage[]): string[] {
+  return stages.flatMap((stage) => applications.map((app) => named(app, stage)));
+}

@@ -19,7 +19,10 @@ const policies = stacks
   .resources('vault_policy')
   .map(({ config }) => ({ name: String(config['name']), rules: parse(String(config['policy'])).rules }));
 const whoCan = (op: 'read' | 'update', path: string) =>
-  policies.filter((policy) => new Acl([policy]).decide({ path, op }).allowed).map(({ name }) => name);
+  policies
+    .filter((policy) => new Acl([policy]).decide({ path, op }).allowed)
+    .map(({ name }) => name)
+    .sort();
 
 test.each(['shop/kv', 'a/b/c', 'a/kv', 'team'])('CI, compliance and people reach the metadata of %s', (mount) => {
   expect(whoCan('read', `${mount}/metadata/app`)).toEqual([

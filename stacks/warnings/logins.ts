@@ -1,0 +1,59 @@
+import { KubernetesAuthBackendRole } from '@cdktf/provider-vault/lib/kubernetes-auth-backend-role';
+import { Token } from 'cdktf';
+import type { IConstruct } from 'constructs';
+import type { Environment } from '../../config/environment';
+import { Delivery } from '../../constructs/delivery/delivery';
+import { SecretStore } from '../../constructs/delivery/external-secrets';
+import { suggestion } from '../../constructs/suggestion';
+import { Principal } from '../../constructs/vault/principal';
+import { operatorPorts } from '../deliveries';
+import { platform } from '../names';
+import type { Warning } from './warning';
+
+const ofPlatform: readonly string[] = [
+  ...Object.keys(operatorPorts),
+  platform.vaultNamespace,
+  platform.monitoringNamespace,
+];
+
+/** Finds roles for service accounts whose pods cannot log in: their namespace does not exist, or cannot connect to Vault. */
+export function* unusableLogins(environment: Environment, constructs: readonly IConstruct[]): Iterable<Warning> {
+  const { namespaces, externalNamespaces } = environment;
+  const ofStores = new Set<IConstruct>(
+    constructs.filter((one) => one instanceof SecretStore).map(({ login }) => login),
+  );
+  const known = [...Object.keys(namespaces), ...externalNamespaces, ...ofPlatform];
+  for (const role of constructs.filter((one) => one instanceof KubernetesAuthBackendRole)) {
+    const principal = role.node.scopes.findLast((one) => one instanceof Principal);
+    const unused = principal ? !ofStores.has(principal) && undelivered(principal) : 'this role';
+    const bound = role.boundServiceAccountNamespacesInput ?? [];
+    if (Token.isUnresolved(bound)) continue;
+    for (const namespace of bound.filter((one) => !one.includes('*') && !Token.isUnresolved(one))) {
+      if (!known.includes(namespace)) {
+        const instead = 'Add it to its namespaces, or to externalNamespaces if a team creates it.';
+        yield [
+          principal ?? role,
+          `'${namespace}' is not a namespace of this environment. ${[suggestion(namespace, known, ''), instead].join(' ').trim()}`,
+        ];
+      } else if (namespaces[namespace]?.vault === false && unused) {
+        yield [
+          principal ?? role,
+          `Pods in '${namespace}' cannot connect to Vault, so they cannot use ${unused}. Set namespaces.${namespace}.vault to true, deliver the secret, or remove the grant.`,
+        ];
+      }
+    }
+  }
+}
+
+/** Returns a path that is granted to a principal, and that no operator reads for it. */
+function undelivered(principal: Principal): string | undefined {
+  if (principal.node.scopes.some((one) => one instanceof Delivery)) return undefined;
+  const delivered = principal.node.children.filter((one) => one instanceof Delivery).map(({ source }) => source);
+  return principal.grants
+    .filter(({ path, capabilities }) => !/^(auth\/token|sys\/leases)\//.test(path) && !capabilities.includes('deny'))
+    .map(({ path }) => path)
+    .find(
+      (granted) =>
+        !delivered.some(({ mount, path }) => granted.startsWith(`${mount}/`) && granted.endsWith(`/${path}`)),
+    );
+}

@@ -1,0 +1,59 @@
+import { TerraformDataSource, TerraformResource, Token } from 'cdktf';
+import type { IConstruct } from 'constructs';
+import { suggestion } from '../../constructs/suggestion';
+import type { MountFolders } from '../../policies/mounts';
+import { foldersOf, mountsIn } from '../mounts';
+import { nameInVault } from '../unique-names';
+import type { Warning } from './warning';
+
+/** Inputs that name another object of Vault: the types that have the input, and the kind of the object. */
+const references: readonly (readonly [type: RegExp, input: string, kind: string])[] = [
+  [/^data\.vault_identity_group$/, 'groupNameInput', 'group'],
+  [/^data\.vault_identity_entity$/, 'entityNameInput', 'entity'],
+  [/^data\.vault_auth_backend$/, 'pathInput', 'auth method'],
+  [/^vault_(\w+_auth_backend_\w+|github_(team|user))$/, 'backendInput', 'auth method'],
+  [/^vault_\w+_secret_backend_\w+$/, 'backendInput', 'mount'],
+  [/^vault_/, 'tokenPoliciesInput', 'policy'],
+  [/^vault_/, 'policiesInput', 'policy'],
+];
+
+/** Finds names of groups, policies and mounts that no stack of the environment creates. */
+export function* missingObjects(constructs: readonly IConstruct[]): Iterable<Warning> {
+  const created = new Set([
+    "policy 'default'",
+    "auth method 'token'",
+    ...constructs.flatMap((one) => nameInVault(one) ?? []),
+  ]);
+  for (const one of constructs) {
+    if (!(one instanceof TerraformResource || one instanceof TerraformDataSource)) continue;
+    const type = `${one instanceof TerraformDataSource ? 'data.' : ''}${one.terraformResourceType}`;
+    for (const [, input, kind] of references.filter(([types]) => types.test(type))) {
+      const given: unknown = Reflect.get(one, input);
+      if (Token.isUnresolved(given)) continue;
+      for (const name of [given].flat()) {
+        if (typeof name !== 'string' || Token.isUnresolved(name)) continue;
+        if (created.has(`${kind} '${name.replace(/^\/+|\/+$/g, '')}'`)) continue;
+        const known = [...created]
+          .filter((other) => other.startsWith(`${kind} '`))
+          .map((other) => other.slice(kind.length + 2, -1));
+        const instead = 'Correct the name, or create it.';
+        yield [
+          one,
+          `No stack of this environment creates the ${kind} '${name}'. ${known.length > 0 ? suggestion(name, known, instead) : instead}`,
+        ];
+      }
+    }
+  }
+}
+
+/** Finds mounts in folders that the policies of CI do not cover. Only `extend` can add them, after these policies exist. */
+export function* uncoveredMounts(constructs: readonly IConstruct[], covered: MountFolders): Iterable<Warning> {
+  for (const mount of mountsIn(constructs)) {
+    const kind = mount.isAuthMethod ? 'authMethods' : 'engines';
+    if (foldersOf([mount])[kind].every((folder) => covered[kind].includes(folder))) continue;
+    yield [
+      mount.resource,
+      `CI cannot configure '${mount.path}', because its policies cover only the folders of tenants. Move the mount into a tenant, or use a path without /.`,
+    ];
+  }
+}
