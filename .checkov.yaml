@@ -1,8 +1,8 @@
 # Written by `npm start` from the waivers of Strongroom and of strongroom.config.ts: change yours there.
-# CKV_AWS_18 (Strongroom, until 9999-12-31): S3 cannot log to a bucket with a KMS key (SR-S3-02). CloudTrail records the use of the key.
-# CKV_AWS_144 (Strongroom, until 9999-12-31): Snapshots are copied where seal.recoveryRegion is set. State files are of no use in another region.
-# CKV2_AWS_57 (Strongroom, until 9999-12-31): The only secrets are recovery shares. Their holders rotate them: strongroom recovery rotate.
-# CKV_K8S_49 (Strongroom, until 9999-12-31): Gatekeeper's role has a wildcard for resources of Gatekeeper's own API groups. Their names follow from its rules.
+# CKV_AWS_18 (Strongroom): S3 cannot log to a bucket with a KMS key (SR-S3-02). CloudTrail records the use of the key.
+# CKV_AWS_144 (Strongroom): Snapshots are copied where seal.recoveryRegion is set. State files are of no use in another region.
+# CKV2_AWS_57 (Strongroom): The only secrets are recovery shares. Their holders rotate them: strongroom recovery rotate.
+# CKV_K8S_49 (Strongroom): Gatekeeper's role has a wildcard for resources of Gatekeeper's own API groups. Their names follow from its rules.
 framework:
   - terraform_json
 compact: true

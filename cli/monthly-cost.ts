@@ -38,6 +38,9 @@ const prices: Readonly<Record<string, Prices>> = {
   'ap-southeast-2': singaporeAndSydney,
 };
 
+/** Region whose prices stand in for those of regions that the table does not have. */
+export const referenceRegion = 'ap-southeast-1';
+
 /** Hours of a month, as AWS counts them. */
 const MONTH = 730;
 /** Price of an instance size, relative to `large`. */
@@ -47,13 +50,14 @@ const sizes: Readonly<Record<string, number>> = { small: 0.25, medium: 0.5, larg
  * Estimates what the resources of a stack cost in a month if nobody uses them, in USD. Traffic, requests, logs, and what snapshots and
  * states take up are not included.
  *
+ * @param otherwise Region whose prices apply where a region has none.
  * @returns undefined if the price of a region or an instance type is not in the table.
  */
-export function monthlyCost(stack: SynthesizedStack): number | undefined {
+export function monthlyCost(stack: SynthesizedStack, otherwise?: typeof referenceRegion): number | undefined {
   const costs = stack.allResources().map((resource) => {
     const cost = costOf[resource.type];
     if (!cost) return 0;
-    const known = prices[stack.regionOf(resource)];
+    const known = prices[stack.regionOf(resource)] ?? (otherwise && prices[otherwise]);
     return known ? cost(known, resource, stack) : Number.NaN;
   });
   const total = costs.reduce((sum, cost) => sum + cost, 0);

@@ -1,6 +1,7 @@
 import { dump } from 'js-yaml';
 import type { Waiver } from '../../config/waiver';
 import { UserError } from '../../constructs/user-error';
+import { builtInWaivers } from './built-in-waivers';
 import { guardrails as builtIn } from './index';
 
 /**
@@ -59,7 +60,8 @@ export function covers(waiver: Waiver, path: string): boolean {
 export function checkovConfig(waivers: readonly Waiver[]): string {
   const skipped = waivers.filter(({ rule }) => rule.startsWith('CKV'));
   const reasons = skipped.map(
-    ({ rule, reason, owner, expires }) => `# ${rule} (${owner}, until ${expires}): ${reason}\n`,
+    (waiver) =>
+      `# ${waiver.rule} (${waiver.owner}${builtInWaivers.includes(waiver) ? '' : `, until ${waiver.expires}`}): ${waiver.reason}\n`,
   );
   const config = {
     framework: ['terraform_json'],

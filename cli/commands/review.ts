@@ -8,9 +8,10 @@ export function addReviewCommands(program: Command): void {
   program.commandsGroup('Review:');
   command(program, 'synth', 'check the stacks of all environments, and write their Terraform JSON', 'synth --env prod')
     .summary('check all environments, and write their Terraform JSON')
-    .option('--env <name>', 'report only this environment')
+    .option('--env <name>', 'report only this environment, with its details')
+    .option('--details', 'show every stack, warning and waiver')
     .option(...json)
-    .action(async (options) => (await import('../synth')).synth(options));
+    .action(async (options) => (await import('../synth/synth')).synth(options));
 
   command(
     program,

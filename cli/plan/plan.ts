@@ -74,7 +74,7 @@ function select(
   if (unknown !== undefined) {
     const all = existing.map(({ name }) => name);
     const known = [...all, ...stacks.flatMap(({ name, part }) => [name, part])];
-    const others = `Use ${all.join(', ')}, or a stack such as dev-network.`;
+    const others = `Use ${all.join(', ')}, or a stack such as network.`;
     throw new UserError(`There is no environment or stack '${unknown}'. ${suggestion(unknown, known, others)}`);
   }
   const bootstrap = stacks.find(

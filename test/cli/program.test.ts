@@ -55,8 +55,10 @@ test('the report for machines is JSON and nothing else, also for one environment
   expect(status).toBe(0);
 });
 
-test('the report for people fits 100 columns', () => {
-  const lines = node('cli/bin.js synth').stdout.split('\n');
-  expect(lines.length).toBeGreaterThan(40);
+test('the summary of five environments fits one screen, and names the commands that show more', () => {
+  const { stdout } = node('cli/bin.js synth');
+  const lines = stdout.replaceAll(outdir, 'cdktf.out').trimEnd().split('\n');
+  expect(lines.length).toBeLessThanOrEqual(24);
   expect(lines.filter((line) => line.length > 100)).toEqual([]);
+  expect(lines.join(' ')).toMatch(/expected of break-glass, ci-apply.*npx strongroom access.*synth --details/);
 });

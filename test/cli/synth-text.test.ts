@@ -1,0 +1,34 @@
+import { IamRole } from '@cdktf/provider-aws/lib/iam-role';
+import { SqsQueue } from '@cdktf/provider-aws/lib/sqs-queue';
+import { checkStacks } from '../../checks/guardrails/check';
+import { outcomeOf } from '../../cli/synth/report';
+import { detailLines, summaryLines } from '../../cli/synth/text';
+import { example } from '../example/project';
+import { synthesizeShop } from '../stacks/small-project';
+
+const synthesis = synthesizeShop((shop, { cluster }) => {
+  new IamRole(shop, 'role', { name: `${cluster}-shop`, assumeRolePolicy: '{}' });
+  for (const id of ['a', 'b', 'c']) new SqsQueue(shop, id);
+});
+const outcome = outcomeOf(synthesis.environments[0]!, example, synthesis, checkStacks(synthesis.stacks, example));
+const waiver = { rule: 'CKV_AWS_27', at: '*', reason: 'Empty queues.', owner: 'shop', expires: '2099-01-31' };
+const [summary, details] = [summaryLines, detailLines].map((lines) => lines([outcome], [waiver]).join('\n'));
+
+test('costs in a region without prices use those of a named region, in the text only', () => {
+  expect(summary).toMatch(/^qa +eu-central-1 .* ~\d{3}$/m);
+  expect(details).toMatch(/, ~\$\d{3} a month$/m);
+  for (const text of [summary, details]) expect(text).toContain('~: with the prices of ap-southeast-1');
+  expect(outcome.report.stacks.find(({ name }) => name === 'qa-cluster')!.monthlyCost).toBeNull();
+});
+
+test('the summary shows the first warnings, and the details and the JSON have all of them', () => {
+  expect(summary).toMatch(/^Warning in qa: tenant-shop\/shop\/b: The roles of CI.*^And 1 more warning\.$/ms);
+  expect(details).toContain('qa-tenant-shop/shop/c: The roles of CI');
+  expect(outcome.report.warnings.filter((warning) => warning.includes('aws_sqs_queue'))).toHaveLength(3);
+});
+
+test("only the project's waivers have a date", () => {
+  expect(summary).toContain('The project has 1 waiver. The next one expires on 2099-01-31.');
+  expect(details).toContain('CKV_AWS_18 waived at * by Strongroom');
+  expect(details!.match(/until \S+/g)).toEqual(['until 2099-01-31']);
+});
