@@ -1,6 +1,7 @@
 import { checkStacks, findingText } from '../checks/guardrails/check';
 import type { ProjectConfig } from '../config/define-config';
 import { readProject } from '../config/project';
+import { writeUnchecked } from '../synth/base-branch';
 import { findProjectRoot } from '../synth/load-project';
 import { runProgram } from '../synth/run-program';
 import { synthesize } from '../synth/synthesize';
@@ -17,6 +18,7 @@ export function synth(config: ProjectConfig): void {
   void runProgram(() => {
     const project = readProject(config, findProjectRoot() ?? process.cwd());
     const synthesis = synthesize({ project });
+    if (process.env[writeUnchecked]) synthesis.write();
     const { findings } = checkStacks(synthesis.stacks, project);
     if (findings.length === 0) return synthesis.write();
     console.error(findings.map(findingText).join('\n'));

@@ -1,11 +1,20 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { delimiter, join } from 'node:path';
+import { configFile } from '../config/project';
 import { UserError } from '../constructs/user-error';
+import { type Checkout, providePackages } from './base-packages';
 import { inProject } from './load-project';
 import type { SynthesizedStack } from './synthesized-stack';
+import { withoutCredentials } from './without-credentials';
 import { stacksIn } from './written-stacks';
+
+/** If this variable is set, a program writes its stacks before it checks them. Its exit code still stops `cdktf deploy`. */
+export const writeUnchecked = 'STRONGROOM_WRITE_UNCHECKED';
+
+/** Version 0.1 does not know that variable. This is its program without the checks. */
+const releasedProgram = `node -r ./transpile.js -e "require('./synth/run-program').runProgram(() => require('./synth/synthesize').synthesize().write())"`;
 
 const git = (...args: readonly string[]) => spawnSync('git', args, { cwd: inProject(), encoding: 'utf8' });
 
@@ -17,8 +26,8 @@ export function defaultBranch(): string | undefined {
 }
 
 /**
- * Synthesizes the stacks of another branch or commit, as they were when this branch left it. It needs no credentials, and uses the
- * installed packages.
+ * Synthesizes the stacks of another branch or commit, as they were when this branch left it. Its own version of Strongroom does that, in
+ * a process without credentials. Its findings and expired waivers are ignored, because this branch may be the one that fixes them.
  *
  * @throws UserError if there is no such commit, or if it cannot be synthesized.
  */
@@ -29,30 +38,59 @@ export function stacksAt(ref: string): readonly SynthesizedStack[] {
   }
   // Changes that were made there since then are not changes of this branch. A shallow clone does not have the common commit.
   const common = git('merge-base', 'HEAD', commit.stdout.trim()).stdout.trim();
-  console.error(`Synthesizing ${ref}`);
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-base-'));
   try {
-    const { status, stderr } = git('archive', `--output=${join(folder, 'files.tar')}`, common || commit.stdout.trim());
-    if (status !== 0) throw new UserError(`'${ref}' cannot be checked out: ${stderr.trim()}`);
-    execFileSync('tar', ['-xf', 'files.tar'], { cwd: folder });
-    symlinkSync(resolve(inProject('node_modules')), join(folder, 'node_modules'));
-    return synthesizeIn(folder, ref);
+    const checkout = checkOut(ref, common || commit.stdout.trim(), folder);
+    if (!existsSync(join(checkout.root, checkout.project, 'cdktf.json'))) {
+      console.error(`${ref} has no ${checkout.project}cdktf.json, so all stacks are new.`);
+      return [];
+    }
+    const programs = providePackages(checkout);
+    console.error(`Synthesizing ${ref}`);
+    return synthesizeIn(checkout, programs, join(folder, 'cdktf.out'));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-function synthesizeIn(checkout: string, ref: string): readonly SynthesizedStack[] {
-  const outdir = join(checkout, 'cdktf.out');
-  const program: string = JSON.parse(readFileSync(join(checkout, 'cdktf.json'), 'utf8')).app;
-  const env = { ...process.env, CDKTF_OUTDIR: outdir };
-  const { status, stderr } = spawnSync(program, { shell: true, cwd: checkout, env, encoding: 'utf8' });
-  if (status !== 0) {
-    const missing = /Cannot find module '([^.].*?)'/.exec(stderr)?.[1];
-    const reason = missing
-      ? `it needs the package ${missing}. Remove packages in a later pull request.`
-      : stderr.trim().split('\n')[0];
-    throw new UserError(`'${ref}' cannot be synthesized, so there is nothing to compare with: ${reason}`);
+/** Copies the whole repository, because a project can import files beside it. `git archive` would omit files with `export-ignore`. */
+function checkOut(ref: string, commit: string, folder: string): Checkout {
+  const [repository = '', project = ''] = git('rev-parse', '--show-toplevel', '--show-prefix').stdout.split('\n');
+  const root = join(folder, 'files');
+  const env = { ...process.env, GIT_INDEX_FILE: join(folder, 'index') };
+  for (const args of [
+    ['read-tree', commit],
+    ['checkout-index', '--all', `--prefix=${root}/`],
+  ]) {
+    const { status, stderr } = spawnSync('git', args, { cwd: repository, env, encoding: 'utf8' });
+    if (status !== 0) throw new UserError(`'${ref}' cannot be checked out: ${stderr.trim()}`);
   }
-  return stacksIn(outdir);
+  return { ref, root, repository, project };
+}
+
+/** @param programs Folders with the commands of its packages. */
+function synthesizeIn(
+  { ref, root, project }: Checkout,
+  programs: readonly string[],
+  outdir: string,
+): readonly SynthesizedStack[] {
+  const cwd = join(root, project);
+  const isReleased = existsSync(join(cwd, 'transpile.js')) && !existsSync(join(cwd, configFile));
+  const program: string = isReleased ? releasedProgram : JSON.parse(readFileSync(join(cwd, 'cdktf.json'), 'utf8')).app;
+  const env = {
+    ...withoutCredentials(process.env),
+    PATH: [...programs, process.env['PATH']].join(delimiter),
+    CDKTF_OUTDIR: outdir,
+    [writeUnchecked]: 'true',
+  };
+  const { stderr } = spawnSync(program, { shell: true, cwd, env, encoding: 'utf8', maxBuffer: Infinity });
+  if (existsSync(join(outdir, 'manifest.json'))) return stacksIn(outdir);
+  throw new UserError(`'${ref}' cannot be synthesized, so there is nothing to compare with: ${reasonIn(stderr)}`);
+}
+
+function reasonIn(stderr: string): string {
+  const missing = /Cannot find module '([\w@][\w./-]*)'/.exec(stderr)?.[1];
+  if (missing) return `it needs the package ${missing}. Add it to package.json there, or run npm ci here.`;
+  // Node.js prints the place of an uncaught error before its message.
+  return /^\w*Error\b.*/m.exec(stderr)?.[0] ?? (stderr.trim().split('\n')[0] || 'its program wrote no stacks.');
 }

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { stacksAt } from '../../synth/base-branch';
 import { commitWith } from './commit-with';
 
@@ -7,7 +7,7 @@ test('the stacks of another commit are synthesized with their dependencies, and 
   const vault = stacks.find(({ name }) => name === 'prod-vault');
   expect(vault).toMatchObject({ part: 'vault', dependencies: expect.arrayContaining(['prod-vault-server']) });
   expect(existsSync(vault!.directory)).toBe(false);
-}, 60_000);
+});
 
 test('a commit that does not exist or cannot be synthesized is one sentence', () => {
   expect(() => stacksAt('no-such-branch')).toThrow("There is no commit 'no-such-branch' here. Fetch it first.");
@@ -19,4 +19,14 @@ test('a commit that does not exist or cannot be synthesized is one sentence', ()
 
 test('a package that only the other commit needs is named', () => {
   expect(() => stacksAt(commitWith('main.ts', "import 'left-pad';"))).toThrow('it needs the package left-pad.');
+});
+
+test('an expired waiver of the other commit does not stop the branch that deletes it', () => {
+  const waiver = "{ rule: 'SR-S3-01', at: '*', reason: 'A test.', owner: 'ann', expires: '2020-01-01' }";
+  const config = readFileSync('strongroom.config.ts', 'utf8').replace(
+    /(defineConfig\(.*?)environments,/s,
+    `$1environments: environments.slice(0, 1), waivers: [${waiver}],`,
+  );
+  const stacks = stacksAt(commitWith('strongroom.config.ts', config));
+  expect([...new Set(stacks.map(({ environment }) => environment.name))]).toEqual(['local']);
 });
