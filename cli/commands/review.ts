@@ -15,6 +15,21 @@ export function addReviewCommands(program: Command): void {
 
   command(
     program,
+    'check',
+    'check types, guardrails, generated files and the addresses of data; exit with 2 for a finding of a guardrail, else with 1 if a check fails',
+    'check --write',
+  )
+    .summary('check what a commit must pass, and update the generated files')
+    .option('--write', 'update the generated files, if all other checks pass')
+    .option(
+      '--approve <path...>',
+      'with --write: confirm that you remove this resource, stack or environment, with its data',
+    )
+    .option(...json)
+    .action(async (options) => (await import('../check/check')).check(options));
+
+  command(
+    program,
     'plan',
     'show what an apply would change: who gains access, what is deleted, then the rest; exit with 2 if there are changes',
     'plan dev',

@@ -11,7 +11,7 @@ export const alertPages: FileKind = {
   places,
   files: ({ root, environments }) => {
     const isLinked = environments.some(
-      ({ monitoring }) => monitoring && monitoring.alertsPage.includes('docs/alerts.md'),
+      ({ monitoring }) => monitoring !== false && monitoring.alertsPage.includes('docs/alerts.md'),
     );
     if (!isLinked || root === libraryRoot) return [];
     const pages = places.flatMap((place) => filesAt(libraryRoot, place)).filter((path) => path.endsWith('.md'));

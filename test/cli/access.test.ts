@@ -1,8 +1,6 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { changesSinceCommitted, pageOf, writePages } from '../../checks/access/markdown';
-import { changesBetween } from '../../checks/access/page-changes';
+import { readFileSync } from 'node:fs';
+import { pageOf } from '../../checks/access/markdown';
+import { changesBetween, changesOfPages } from '../../checks/access/page-changes';
 import { accessReport, accessSummary } from '../../checks/access/report';
 import { synthesizeAll } from '../all-stacks';
 import { runProgram } from './run-program';
@@ -11,22 +9,9 @@ const { environments, stacks } = synthesizeAll();
 const stacksOf = (name: string) => stacks.filter(({ environment }) => environment.name === name);
 const reports = environments.map(({ name }) => accessReport(name, stacksOf(name)));
 const prod = reports.find(({ environment }) => environment === 'prod')!;
-const folder = mkdtempSync(join(tmpdir(), 'strongroom-access-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
-test('docs/access says who may do what in every environment', () => {
-  const changes = changesSinceCommitted(reports);
-  if (changes.length > 0) {
-    throw new Error(`Access changed:\n${changes.join('\n')}\nTo accept it, run npx strongroom access --write.`);
-  }
-});
-
-test('the page of an environment that no longer exists is a difference, until the pages are written again', () => {
-  writeFileSync(join(folder, 'old.md'), '');
-  expect(changesSinceCommitted([prod], folder)).toContain('docs/access/old.md: there is no such environment.');
-  writePages([prod], folder);
-  expect(readdirSync(folder)).toEqual(['prod.md']);
-  expect(changesSinceCommitted([prod], folder)).toEqual([]);
+test('docs/access says who may do what in every environment', async () => {
+  expect(await runProgram(['access', '--check'])).toMatchObject({ status: 0, stdout: 'Nothing changed.\n' });
 });
 
 test('every fact of a report is compared', () => {
@@ -46,7 +31,6 @@ test('every fact of a report is compared', () => {
 });
 
 test('a change of several principals in several environments is one sentence', () => {
-  writePages(reports, folder);
   const path = 'kv/data/new/*';
   const access = {
     path,
@@ -61,7 +45,13 @@ test('a change of several principals in several environments is one sentence', (
       ['admin', 'auditor'].includes(one.name.replace('group ', '')) ? { ...one, access: [...one.access, access] } : one,
     ),
   }));
-  const changes = changesSinceCommitted(changed, folder);
+  const changes = changesOfPages(
+    changed.map((report, index) => ({
+      environment: report.environment,
+      before: pageOf(reports[index]!),
+      now: pageOf(report),
+    })),
+  );
   expect(changes).toHaveLength(1);
   expect(changes[0]).toContain(`${environments.map(({ name }) => name).join(', ')}: `);
   expect(changes[0]).toMatch(/admin`, .*auditor` on `kv\/data\/new\/\*`: added read\.$/);

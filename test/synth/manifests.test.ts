@@ -1,9 +1,10 @@
 import { loadAll } from 'js-yaml';
+import { filesAt, textAt } from '../../cli/generated/stale-files';
 import type { KubernetesObject } from '../../constructs/platform/custom-resources';
 import { Acl } from '../../constructs/vault/acl/acl';
 import { parse } from '../../constructs/vault/acl/parse';
 import { customResources } from '../../synth/custom-resources';
-import { manifestsOf, outdatedManifests } from '../../synth/manifests';
+import { manifestsOf } from '../../synth/manifests';
 import type { Block } from '../../synth/terraform-json';
 import { synthesizeAll } from '../all-stacks';
 
@@ -21,12 +22,8 @@ const resourcesIn = (environment: string, type: string) =>
   stacks.filter((stack) => stack.environment.name === environment).flatMap((stack) => stack.resources(type));
 
 test('manifests/ has what the program writes, and nothing else', () => {
-  const outdated = outdatedManifests(files);
-  if (outdated.length > 0) {
-    throw new Error(
-      `Not as the program writes them:\n${outdated.join('\n')}\nRun npm start, delete what is left, and commit manifests/.`,
-    );
-  }
+  const committed = filesAt('.', 'manifests').map((path) => [path, textAt('.', path)]);
+  expect(Object.fromEntries(committed)).toEqual(files);
   expect(withArgoCd).toContain('prod');
   expect(Object.keys(files)).toContain('manifests/prod/myapp/externalsecret.yaml');
 });

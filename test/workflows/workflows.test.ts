@@ -36,6 +36,16 @@ test('the jobs of the check workflow can only read the repository', () => {
   expect(new Set(permissions.map((one) => JSON.stringify(one)))).toEqual(new Set(['{"contents":"read"}']));
 });
 
+test('a deployment waits for strongroom check, and not for the tests of Strongroom', () => {
+  const running = (command: RegExp) =>
+    [...workflows].flatMap(([file, jobs]) =>
+      [...jobs.values()].some(({ steps = [] }) => steps.some(({ run = '' }) => command.test(run))) ? file : [],
+    );
+  expect(running(/^npx strongroom check$/)).toEqual(['check.yml']);
+  expect(running(/npm test/)).toEqual(['test.yml']);
+  expect(allJobs.filter(({ uses }) => uses?.includes('test.yml'))).toEqual([]);
+});
+
 test('a pull request is planned by the workflow that AWS and Vault trust', () => {
   const { uses } = workflows.get('pull-request.yml')!.get('plan')!;
   expect(uses?.replace('@', '@refs/heads/')).toBe(organization.github.planWorkflow);

@@ -20,9 +20,8 @@ test('Terraform may install four providers from the registry, and no other', () 
 });
 
 test('the configuration for people who run Terraform themselves is the same', () => {
-  const [comment, ...rest] = readFileSync(join(__dirname, '../../../terraform.rc'), 'utf8').split('\n');
-  expect(comment).toMatch(/^# /);
-  expect(rest.join('\n')).toBe(installationConfiguration(''));
+  const text = readFileSync(join(__dirname, '../../../terraform.rc'), 'utf8');
+  expect(text.replace(/^#.*\n/gm, '')).toBe(installationConfiguration(''));
 });
 
 test('a mirror is the only source of the providers that it has', () => {
