@@ -1,0 +1,35 @@
+import { libraryRoot } from '../../config/library';
+import { parseEntries } from '../../scripts/api/entry';
+import { synthesizeAll } from '../all-stacks';
+import { addressesOf, manifestObjects, statesOf, workflowsOf } from './deployed';
+import { readList } from './lists';
+
+/** Lines of a list that are gone. A clone can have more. */
+const lost = (list: string, now: readonly string[]) =>
+  readList(`5693f84/${list}.txt`)
+    .trim()
+    .split('\n')
+    .filter((line) => !now.includes(line));
+
+test('every stack of 5693f84 has its name, its bucket and its state key', () => {
+  expect(lost('states', statesOf(synthesizeAll().stacks))).toEqual([]);
+});
+
+test('every resource of 5693f84 has its Terraform address', () => {
+  const now = new Set(
+    synthesizeAll().stacks.flatMap((stack) => addressesOf(stack).map((address) => `${stack.name} ${address}`)),
+  );
+  const before = parseEntries(readList('5693f84/addresses.txt')).flatMap(({ name: stacks, children }) =>
+    stacks.split(' ').flatMap((stack) => children.map(({ name }) => `${stack} ${name}`)),
+  );
+  expect(before.length).toBeGreaterThan(2000);
+  expect(before.filter((address) => !now.has(address))).toEqual([]);
+});
+
+test('every workflow of 5693f84 has its file and its name', () => {
+  expect(lost('workflows', workflowsOf(libraryRoot))).toEqual([]);
+});
+
+test('every object that Argo CD applies from manifests/ of 5693f84 is in the same file', () => {
+  expect(lost('manifests', manifestObjects(libraryRoot))).toEqual([]);
+});

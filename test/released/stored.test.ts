@@ -1,0 +1,93 @@
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readMessage } from 'openpgp';
+import { holdCeremony } from '../../cli/init/ceremony';
+import { phaseOf, RecordFile } from '../../cli/init/record';
+import { ShareStore } from '../../cli/init/share-store';
+import { readStatus } from '../../cli/secrets';
+import { SnapshotStore } from '../../cli/snapshot/store';
+import { FakeVault } from '../cli/init/fake-vault';
+import { runProgram } from '../cli/run-program';
+import { awsStub } from '../cli/snapshot/aws-stub';
+import { metadata, vaultStub } from '../cli/vault-stub';
+import { restoreAfterEach } from '../conditions';
+import { example } from '../example/project';
+import { awsVariables, useAws } from '../servers/moto';
+import { listPath, readList } from './lists';
+import { secretsManagerStub } from './secrets-manager-stub';
+
+restoreAfterEach();
+
+const stubs: { stop: () => unknown }[] = [];
+afterEach(() => Promise.all(stubs.splice(0).map(({ stop }) => stop())));
+async function started<Stub extends (typeof stubs)[number]>(stub: Promise<Stub>): Promise<Stub> {
+  stubs.push(await stub);
+  return stub;
+}
+
+describe.each(['6bff1e3', '5693f84'])('what commit %s has stored', (commit) => {
+  const { snapshots, shares, records, secrets } = JSON.parse(readList(`${commit}/stored.json`));
+
+  /** A Vault that the commit has initialized, with its record. */
+  async function ceremonyWith(written: object, stored = {}) {
+    const manager = await started(secretsManagerStub(stored));
+    useAws(manager.address);
+    const record = new RecordFile(join(mkdtempSync(join(tmpdir(), 'released-')), 'local.json'));
+    writeFileSync(record.path, JSON.stringify(written));
+    const vault = Object.assign(new FakeVault(), { initialized: true });
+    const store = new ShareStore({ region: 'ap-southeast-1' });
+    return { manager, target: { environment: 'local', vault, record, store, holders: [] } };
+  }
+
+  test('its snapshots are found in their buckets, and the latest is verified', async () => {
+    const [prod, dr] = ['prod', 'dr'].map((name) => example.environments.find((one) => one.name === name)!);
+    const { aws, address } = await started(awsStub());
+    useAws(address);
+    expect({ prod: SnapshotStore.of(prod!).bucket, dr: SnapshotStore.of(prod!, dr).bucket }).toEqual(snapshots.buckets);
+    const body = readFileSync(listPath('snapshot.tar.gz'));
+    for (const key of Object.keys(snapshots.objects)) aws.objects.set(key, { body, headers: snapshots.objects[key] });
+    aws.key = { KeyId: snapshots.facts.sealKeys[0].split('/')[1], KeyState: 'Enabled' };
+    const json = async (command: string) =>
+      JSON.parse((await runProgram(['snapshot', command, 'prod', '--json'])).stdout);
+    expect(await json('list')).toMatchObject([{ name: '20261123_093000-before-restore' }, { name: '20261122_010000' }]);
+    expect(await json('verify')).toMatchObject({
+      name: '20261122_010000',
+      cluster: { id: 'c1', name: 'vault-prod' },
+      ...snapshots.facts,
+    });
+  });
+
+  test('a holder gets their recovery share, encrypted for the key that the record names', async () => {
+    const { address } = await started(secretsManagerStub(shares));
+    const args = ['recovery', 'verify', 'local', '--holder', 'admin', '--ciphertext'];
+    const { status, stdout, stderr } = await runProgram(args, awsVariables(address));
+    expect([status, stderr]).toEqual([0, '']);
+    const message = await readMessage({ armoredMessage: stdout });
+    expect(message.getEncryptionKeyIDs().map((id) => id.toHex())).toEqual(records.ended.shares[0].encryptionKeyIds);
+  });
+
+  test('the record of a ceremony that has ended is read completely, and names the stored shares', async () => {
+    const { target } = await ceremonyWith(records.ended, shares);
+    expect(target.record.read()).toEqual(records.ended);
+    expect(await phaseOf(target)).toBe('ended');
+    for (const { secret, sha256 } of records.ended.shares) expect(await target.store.version(secret)).toBe(sha256);
+  });
+
+  test('an interrupted ceremony continues, and stores the shares as the commit would have', async () => {
+    const { manager, target } = await ceremonyWith(records.interrupted);
+    target.vault.tokens.set('root-1', { accessor: 'accessor-1', policies: ['root'] });
+    const steps = { configure: async () => {}, proveLogin: async () => ({ proven: 'ci-apply' }) };
+    const ended = await holdCeremony({ ...target, ...steps, threshold: 2, token: 'root-1' });
+    expect(ended).toMatchObject({ shares: records.ended.shares, endedAt: expect.any(String) });
+    expect(manager.secrets).toEqual(shares);
+  });
+
+  test('the metadata of its secrets has the same fields, class and maximum age', async () => {
+    expect(secrets.length).toBeGreaterThan(3);
+    for (const { labels, read } of secrets) {
+      const { vault } = await started(vaultStub(() => metadata(labels, 1)));
+      expect(await readStatus(vault, { path: 'kv/a', mount: 'kv', name: 'a', stack: 'local' })).toMatchObject(read);
+    }
+  });
+});
