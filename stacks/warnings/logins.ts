@@ -5,6 +5,7 @@ import type { Environment } from '../../config/environment';
 import { Delivery } from '../../constructs/delivery/delivery';
 import { SecretStore } from '../../constructs/delivery/external-secrets';
 import { suggestion } from '../../constructs/suggestion';
+import { denies } from '../../constructs/vault/acl/rule';
 import { Principal } from '../../constructs/vault/principal';
 import { operatorPorts } from '../deliveries';
 import { platform } from '../names';
@@ -50,7 +51,7 @@ function undelivered(principal: Principal): string | undefined {
   if (principal.node.scopes.some((one) => one instanceof Delivery)) return undefined;
   const delivered = principal.node.children.filter((one) => one instanceof Delivery).map(({ source }) => source);
   return principal.grants
-    .filter(({ path, capabilities }) => !/^(auth\/token|sys\/leases)\//.test(path) && !capabilities.includes('deny'))
+    .filter(({ path, rule }) => !/^(auth\/token|sys\/leases)\//.test(path) && !denies(rule))
     .map(({ path }) => path)
     .find(
       (granted) =>

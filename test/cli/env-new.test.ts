@@ -91,11 +91,12 @@ test('with an account, the proposals are enough for a second new environment too
   expect(await completed({ name: 'uat', account: '987654321097' }, project)).toMatchObject({ name: 'uat' });
 });
 
-test('in a subfolder of a project, the command writes formatted files into its root, and updates the generated ones', () => {
+test('in a subfolder of a project, env new and synth write into its root: formatted files, and the generated ones', () => {
   const root = mkdtempSync(join(tmpdir(), 'strongroom-env-new-'));
   const folder = join(root, 'notes');
-  const run = (...args: readonly string[]) =>
-    spawnSync(process.execPath, [resolve('cli/bin.js'), 'env', 'new', ...args], { cwd: folder, encoding: 'utf8' });
+  const strongroom = (...args: readonly string[]) =>
+    spawnSync(process.execPath, [resolve('cli/bin.js'), ...args], { cwd: folder, encoding: 'utf8' });
+  const run = (...args: readonly string[]) => strongroom('env', 'new', ...args);
   const read = (path: string) => readFileSync(join(root, path), 'utf8');
   try {
     for (const one of [folder, join(root, 'environments')]) mkdirSync(one);
@@ -111,6 +112,7 @@ test('in a subfolder of a project, the command writes formatted files into its r
     expect([status, stderr]).toEqual([0, '']);
     expect(stdout).toContain("The cost centre is '42', as in qa.\nThere is no recovery region.");
     expect(stdout).toMatch(/^\d+ example values left\. To list them: npx strongroom preflight acme-prod$/m);
+    expect(strongroom('synth').stdout).toMatch(/^acme-prod +eu-central-1 +098765432109 /m);
     expect(readdirSync(folder)).toEqual(['answers.yaml']);
     expect(read('environments/index.ts')).toContain('const all = [qa, acmeProd];');
     expect(read('environments/acme-prod.ts')).toMatch(/account: '098765432109'.*tags: \{ CostCenter: '42' \}/s);
