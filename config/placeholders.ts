@@ -4,12 +4,13 @@ import type { Organization } from './schema/organization';
 
 /** Values that AWS, IANA and this repository use in examples, and what to write instead. */
 const examples: readonly (readonly [example: RegExp, instead: string])[] = [
-  [/^((\d)\2{3}(\d)\3{3}(\d)\4{3}|123456789012)$/, 'Write the ID of your AWS account.'],
+  [/^(?:arn:aws:iam::)?((\d)\2{3}(\d)\3{3}(\d)\4{3}|123456789012)($|:role\/)/, 'Write the ID of your AWS account.'],
   [/^([\dA-F]{2})\1{19}$/, "Write the fingerprint of the holder's OpenPGP key."],
   [/[./]example(\.(com|net|org))?(:\d+)?(\/|$)/, 'Write a name that your DNS has.'],
   [/:certificate\/0{8}-/, 'Write the ARN of a certificate in AWS Certificate Manager.'],
   [/^example-cost-centre$/, 'Write the cost centre that pays for this environment.'],
   [/^700100200$/, 'Write the number that `gh api repos/OWNER/NAME --jq .id` prints for your repository.'],
+  [/^https:\/\/github\.com\/strongroom-example\//, 'Write the URL in your own repository.'],
   [/^strongroom-example\//, 'Write a workflow of your own, or set logins.github to undefined.'],
 ];
 
@@ -33,6 +34,8 @@ export function placeholdersIn(environment: Environment, organization: Organizat
   if (environment.disposable) return [];
   const shared = new Map(texts(organization).map(([field, value]) => [value, field]));
   return texts(environment).flatMap(([field, value]) => {
+    // The account itself is reported. Most of its roles follow from it.
+    if (value.startsWith(`arn:aws:iam::${environment.account}:`)) return [];
     const [, instead] = examples.find(([example]) => example.test(value)) ?? [];
     const place = shared.has(value) ? `organization: ${shared.get(value)}` : `${environment.name}: ${field}`;
     return instead ? [{ place, value, instead }] : [];

@@ -1,11 +1,11 @@
 import { basename, relative, resolve } from 'node:path';
 import { libraryRoot } from '../../config/library';
-import { placeholdersIn } from '../../config/placeholders';
 import { stacksWithoutFindings, withNewDraft } from '../draft';
 import { generatedFiles, staleGeneratedFiles } from '../generated-files';
 import { completedManifest, manifestText } from '../manifest';
 import { counted } from '../output';
 import { ask } from '../prompt';
+import { exampleMark } from '../source-text';
 import { type Vendored, vendored } from '../vendor';
 import { writeAll } from '../write-all';
 import { type ProjectAnswers, projectAnswers } from './answers';
@@ -34,10 +34,7 @@ export async function createProject(
   const name = packageName(root);
   const sources = projectFiles(name, answers);
   refuseTaken(root, sources);
-  const { generated, examples } = withNewDraft(sources, (draft) => ({
-    generated: generatedFiles(draft, stacksWithoutFindings(draft, answers.name)),
-    examples: placeholdersIn(draft.environments[0]!, draft.organization).length,
-  }));
+  const generated = withNewDraft(sources, (draft) => generatedFiles(draft, stacksWithoutFindings(draft, answers.name)));
   const library = await packed();
 
   const { files, notes } = besideExisting(root, own, sources);
@@ -57,6 +54,7 @@ export async function createProject(
     .map(([script, command]) => `Kept your script ${script}. Run npx ${command} in its place.`);
   const kept = [...(own ? ['Added the missing entries to package.json.'] : []), ...scripts, ...notes, ...conflicts];
   if (kept.length > 0) console.log(`\n${kept.join('\n')}`);
+  const examples = [...sources.values()].join().split(exampleMark).length - 1;
   if (examples > 0)
     console.log(
       `\nenvironments/ has ${counted(examples, 'example value')}, each marked by a comment. Replace them before you deploy.`,

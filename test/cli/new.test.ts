@@ -17,7 +17,6 @@ const acme = {
 };
 
 function examplesIn(root: string): readonly string[] {
-  linkPackages(root);
   const { environments, organization } = inFolder(root, loadProject);
   return placeholdersIn(environments[0]!, organization).map(({ value }) => value);
 }
@@ -27,6 +26,7 @@ describe('without answers', () => {
   let printed: string;
   beforeAll(async () => {
     printed = await runNew(root);
+    linkPackages(root);
   });
 
   test('it writes a project with its generated files, and pins every package', () => {
@@ -53,6 +53,14 @@ describe('without answers', () => {
     expect(examples).toEqual(expect.arrayContaining(['111122223333', '700100200']));
     expect(examples.filter((value) => !marked.some((line) => line.includes(value)))).toEqual([]);
     expect(printed).toContain(`${marked.length} example values`);
+  });
+
+  test('roles of the example account are still refused after the account was replaced', () => {
+    const { environments, organization } = inFolder(root, loadProject);
+    const places = placeholdersIn({ ...environments[0]!, account: acme.account }, organization).map(
+      ({ place }) => place,
+    );
+    expect(places).toEqual(expect.arrayContaining(['dev: logins.roleArns.admin.0', 'organization: alertsPage']));
   });
 
   test('a second run changes nothing', async () => {
@@ -94,6 +102,7 @@ test("in the folder of another program, its files stay, and a company's answers 
   const git = (...args: readonly string[]) => spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout;
   git('init');
   expect(git('check-ignore', packed.path, 'cdktf.out/x')).toBe('cdktf.out/x\n');
+  linkPackages(root);
   expect(examplesIn(root)).toEqual([]);
 });
 
