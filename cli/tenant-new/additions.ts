@@ -1,13 +1,12 @@
 // What an environment needs for a new tenant: as values, as a change of its file, and as instructions.
 import type { Environment } from '../../config/environment';
-import { isExample } from '../../config/placeholders';
 import { exampleMark, keyOf, literalOf, withItem } from '../source-text';
 import { type DatabaseKind, databaseKinds } from './tenant-source';
 
 export interface NewTenant {
   readonly name: string;
-  /** @default - it has none */
-  readonly database?: { readonly kind: DatabaseKind; readonly host: string };
+  /** Without a host, each environment gets an example of its own. @default - it has no database */
+  readonly database?: { readonly kind: DatabaseKind; readonly host: string | undefined };
 }
 
 /** Entries for three fields of an environment. */
@@ -18,13 +17,19 @@ interface Additions {
 }
 
 /** A namespace or a database that the environment has already stays as it is. */
-function additionsFor({ name, database }: NewTenant, { namespaces, databases, network }: Environment): Additions {
+function additionsFor({ name, database }: NewTenant, environment: Environment): Additions {
+  const { namespaces, databases, network } = environment;
+  const host = database?.host ?? exampleHost(name, environment);
   const connects = database && { [databaseKinds[database.kind].port]: [network.cidr, ...network.databaseCidrs] };
   return {
     tenants: [name],
     namespaces: name in namespaces ? {} : { [name]: { owner: name, ...(connects && { vault: true, connects }) } },
-    databases: !database || `${name}-db` in databases ? {} : { [`${name}-db`]: { host: database.host } },
+    databases: !database || `${name}-db` in databases ? {} : { [`${name}-db`]: { host } },
   };
+}
+
+function exampleHost(tenant: string, { name }: Environment): string {
+  return `${tenant}-db.${name}.example`;
 }
 
 /** Returns the environment with the tenant, as input for the schema. */
@@ -60,7 +65,6 @@ export function sourceWithTenant(source: string, environment: Environment, tenan
     const complete = isAbsent ? withItem(text, /^export const \w+(?:: \w+)? = \{/m, `${field}: ${empty}`) : text;
     return complete && withItem(complete, new RegExp(`^${indent}${field}: ${open}`, 'm'), item);
   }, source);
-  const { host = '' } = tenant.database ?? {};
-  const marked = (line: string) => (line.includes(literalOf(host)) ? `${line} ${exampleMark}` : line);
-  return isExample(host) ? edited?.replace(/^.*\},(?=\r?$)/gm, marked) : edited;
+  const example = literalOf(exampleHost(tenant.name, environment));
+  return edited?.replace(/^.*\},(?=\r?$)/gm, (line) => (line.includes(example) ? `${line} ${exampleMark}` : line));
 }

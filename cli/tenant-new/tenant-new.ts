@@ -2,7 +2,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Environment } from '../../config/environment';
-import { isExample } from '../../config/placeholders';
 import { type Project, readEnvironments } from '../../config/project';
 import { listed, shown } from '../../constructs/explain';
 import { UserError } from '../../constructs/user-error';
@@ -35,6 +34,11 @@ export function createTenant(name: string, options: TenantNewOptions): void {
   const taken = [file, `tenants/${name}`].find((path) => existsSync(join(project.root, path)));
   if (taken) throw new UserError(`tenant: '${name}' is not free, because ${taken} exists. Use another name.`);
   const chosen = chosenEnvironments(project, options.env);
+  if (options.databaseHost !== undefined && chosen.length > 1) {
+    throw new UserError(
+      '--database-host is for one environment, because each Vault changes the password. Leave it out, and write each host into its file.',
+    );
+  }
   const files = new Map([[file, tenantSource(name, tenant.database?.kind)], ...editsFor(tenant, chosen, project)]);
   const generated = writeIfValid(files, tenant, chosen, project);
 
@@ -44,7 +48,7 @@ export function createTenant(name: string, options: TenantNewOptions): void {
     console.log(['\nThese files cannot be changed safely by a program. Add:', ...byHand].join('\n'));
   } else
     console.log(`${name} is a tenant of ${chosen.map((one) => one.name).join(', ')}. The stacks have no findings.`);
-  if (tenant.database && isExample(tenant.database.host))
+  if (tenant.database && tenant.database.host === undefined)
     console.log(`The host of ${name}-db is an example. Replace it in ${chosen.map(fileOf).join(', ')}.`);
   console.log(`\nDeclare its secrets in ${file}. Then run npx strongroom check --write, and commit the files.`);
 }
@@ -54,7 +58,7 @@ function tenantFrom(name: string, { database, databaseHost }: TenantNewOptions):
   const kind = typeof database === 'string' ? database : 'postgres';
   if (!Object.hasOwn(databaseKinds, kind))
     throw new UserError(`--database: ${shown(kind)} is not possible here. Use ${listed(Object.keys(databaseKinds))}.`);
-  return { name, database: { kind: kind as DatabaseKind, host: databaseHost ?? `${name}-db.internal.example` } };
+  return { name, database: { kind: kind as DatabaseKind, host: databaseHost } };
 }
 
 function chosenEnvironments({ environments }: Project, names?: readonly string[]): readonly Environment[] {

@@ -1,8 +1,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sourceWithTenant } from '../../cli/tenant-new/additions';
+import { sourceWithTenant, withTenant } from '../../cli/tenant-new/additions';
 import { createTenant } from '../../cli/tenant-new/tenant-new';
 import { classOf } from '../../cli/tenant-new/tenant-source';
+import { readEnvironments } from '../../config/project';
 import { inFolder } from '../../synth/load-project';
 import { example } from '../example/project';
 import { contentsOf, emptyFolder, linkPackages, printedBy, runNew } from './new-project';
@@ -33,7 +34,7 @@ test.each([
     const files = contentsOf(root);
     expect(files['tenants/index.ts']).toContain("  demo: Demo,\n  'web-shop': WebShop,\n}");
     expect(files['environments/dev.ts']).toContain(`vault: true, connects: { ${port}: ['10.0.0.0/16'] }`);
-    expect(files['environments/dev.ts']).toContain("'web-shop-db.internal.example' } }, // An example");
+    expect(files['environments/dev.ts']).toContain("'web-shop-db.dev.example' } }, // An example");
     expect(files['docs/access/dev.md']).toContain('web-shop/database/creds/web-shop-app');
     expect(Object.keys(files).filter((path) => path.includes('draft'))).toEqual([]);
   },
@@ -95,6 +96,14 @@ test('the file of each example environment can be changed', () => {
     const source = readFileSync(join(example.root, `environments/${environment.name}.ts`), 'utf8');
     expect(sourceWithTenant(source, environment, { name: 'parcels' })).toMatch(/parcels: \{.*'parcels'\]/s);
   }
+});
+
+test('all environments can get a tenant with a database at once', () => {
+  const tenant = { name: 'parcels', database: { kind: 'postgres', host: undefined } } as const;
+  const inputs = example.environments.map((one) => withTenant(one, tenant));
+  const tenants = { ...example.tenants, parcels: example.tenants['kgc']! };
+  const hosts = readEnvironments(inputs, { ...example, tenants }).map(({ databases }) => databases['parcels-db']!.host);
+  expect(new Set(hosts).size).toBe(example.environments.length);
 });
 
 test('the class of a tenant hides no name that its file uses', () => {

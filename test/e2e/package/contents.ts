@@ -9,22 +9,27 @@ export function checkImports(installed: string): string {
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8'));
   const declared = Object.keys({ ...dependencies, ...peerDependencies });
   const files = readdirSync(join(installed, 'dist'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.(js|d\.ts)$/.test(file) && !file.startsWith('bundles'))
+    // No public type refers to those of the commands.
+    .filter((file) => /^(?!bundles).*\.js$|^(?!cli|region).*\.d\.ts$/.test(file))
     .map((file) => join(installed, 'dist', file));
   const missing = files.flatMap((file) => {
     const exists = (name: string) =>
       name.startsWith('.')
         ? ['', '.js'].some((ending) => existsSync(join(dirname(file), name + ending)))
         : isBuiltin(name) || declared.some((one) => `${name}/`.startsWith(`${one}/`));
-    return ts
-      .preProcessFile(readFileSync(file, 'utf8'), true, true)
-      .importedFiles.map(({ fileName }) => fileName)
+    return importsOf(file)
       .filter((name) => !exists(name) && name !== onlyInClone)
       .map((name) => `${file}: ${name}`);
   });
   assert.deepEqual(missing, []);
   assert.ok(existsSync(join(installed, 'dist/index.js.map')), 'The package has no source maps.');
   return `${files.length} files`;
+}
+
+function importsOf(file: string): readonly string[] {
+  // TypeScript would take a method of that name for an import.
+  const text = readFileSync(file, 'utf8').replaceAll('.require(', '(');
+  return ts.preProcessFile(text, true, true).importedFiles.map(({ fileName }) => fileName);
 }
 
 /** The package has the bundles that this module builds. */
