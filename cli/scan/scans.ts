@@ -17,6 +17,7 @@ import { nativeSyntax } from '../../checks/scans/native-syntax';
 import { kubernetesVersions } from '../../config/versions';
 import { UserError } from '../../constructs/user-error';
 import { argoApplications, customResources, unescaped } from '../../synth/custom-resources';
+import { inProject } from '../../synth/project-root';
 import { logFolder, Terraform } from '../clients/terraform';
 import { imagesOf } from '../list';
 import { LeftOut, type Say } from '../progress';
@@ -85,7 +86,7 @@ interface CheckovReport {
 }
 
 async function runCheckov({ outdir }: Written, say: Say): Promise<string> {
-  const args = ['--directory', outdir, '--config-file', '.checkov.yaml', '--soft-fail', '--output', 'json'];
+  const args = ['--directory', outdir, '--config-file', inProject('.checkov.yaml'), '--soft-fail', '--output', 'json'];
   const { summary, results }: CheckovReport = JSON.parse(await runTool(await findCheckov(say), args));
   const failed = (results?.failed_checks ?? []).map((one) => `${one.check_id} ${one.resource} (${one.file_path})`);
   if (failed.length > 0) throw new UserError(failed.join('\n'));

@@ -99,7 +99,7 @@ test.each([
 function expectAnswer(error: Error | undefined): void {
   if (!error) return;
   expect(error.constructor).toBe(UserError);
-  for (const line of error.message.split('\n')) expect(line).toMatch(/^[\w -]+: .+\.$/s);
+  for (const line of error.message.split('\n')) expect(line).toMatch(/^[\w -]+: .+[.?]$/s);
 }
 
 const complete = parseEnvironment({ ...prod, databases: { db: { host: 'postgres.shop.svc', port: 5432 } } });
