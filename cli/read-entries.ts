@@ -124,7 +124,7 @@ function eventsOf(source: string, text: string, format: string): readonly Event[
     if (!(error instanceof YAMLException)) throw error;
     const mistake = error.reason.includes('maxDepth')
       ? `this is nested deeper than ${maxDepth} levels, the limit.`
-      : `this is not valid ${format}. Check quotes and indentation.`;
+      : `this is not valid ${format}. Check quotes, ${format === 'JSON' ? 'and remove comments and other text' : 'indentation, tabs and non-breaking spaces'}.`;
     throw mistakeAt(source, (error.mark?.line ?? 0) + 1, mistake);
   }
 }

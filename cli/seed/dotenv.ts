@@ -29,8 +29,13 @@ export function readDotenv(source: string, text: string): readonly Entry[] {
     if (take(/[ \t]*(#[^\n]*)?(\n|$)/y)) continue;
     const at = line;
     // The last line of a text in base64 looks like a name without a value, so no message shows such a name.
-    const [, key] = take(/[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=[ \t]*(?!=*(?:[ \t]*(?:\n|$)))(?=\S)/y) ?? [];
-    if (!key) throw mistakeAt(source, at, 'this is not NAME=value. Put a value with several lines in quotes.');
+    const [, key] = take(/[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=[ \t]*(?=\S)(?!=+[ \t]*(?:\n|$))/y) ?? [];
+    if (!key)
+      throw mistakeAt(
+        source,
+        at,
+        'this is not NAME=value, or the value is empty. Put a value with several lines in quotes.',
+      );
     const refuse = (reason: string): never => {
       throw mistakeAt(source, at, `the value of ${shownKey(key)} ${reason}`);
     };

@@ -58,7 +58,7 @@ export async function readGiven(
 /** Reads JSON, YAML or `.env`. The name of the file decides which, or else the first line. */
 export function parseGiven(input: Input, only?: string, file = ''): readonly Given[] {
   const { name } = input;
-  const text = textOf(input);
+  const text = linesOf(input);
   const extension = /\.(json|ya?ml|env)$/i.exec(basename(file))?.[1]?.toLowerCase();
   const isVariable = extension ? extension === 'env' : isDotenv(text);
   const json = extension ? extension === 'json' : /^\s*[{[]/.test(text);
@@ -78,10 +78,15 @@ export function parseGiven(input: Input, only?: string, file = ''): readonly Giv
   });
 }
 
+/** A CR alone also ends a line. Otherwise the lines after it would become part of a value. */
+function linesOf(input: Input): string {
+  return textOf(input).replaceAll('\r', '\n');
+}
+
 function readValueFile(option: string): GivenValue {
   const [, field, file] = /^([\w.-]+)=(.+)$/s.exec(option) ?? [];
   if (!field || !file) throw new UserError('--value-file: write <field>=<file>, for example bundle=ca.pem.');
-  const text = textOf(readValue(field, file));
+  const text = linesOf(readValue(field, file));
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   // Editors and `echo` end a file with a line break, which is not part of a password.
   return { field, value: lines.length > 1 ? text : (lines[0] ?? ''), place: `'${file}'` };

@@ -30,9 +30,13 @@ test.each(['007', '1e3', 'no', '2026-01-01', 'a#b', 'YWI='])('%s stays as it is 
   expect(read(`api_key: ${value}\nca.pem: x`)['api_key']).toBe(value);
 });
 
+test('a CR alone ends a line', () => {
+  expect(read('API_KEY=a\rCA_PEM=b\r')).toEqual({ api_key: 'a', 'ca.pem': 'b' });
+});
+
 test('the name of a file decides its format', () => {
   expect(parsed('{a: b}', 'shop/api', 'values.yml')[0]?.values).toMatchObject([{ field: 'a', value: 'b' }]);
-  expect(() => parsed('a: b', 'shop/api', 'prod.env')).toThrow('line 1: this is not NAME=value.');
+  expect(() => parsed('a: b', 'shop/api', 'prod.env')).toThrow('line 1: this is not NAME=value,');
 });
 
 test.each<[string | Buffer, string]>([
@@ -62,8 +66,9 @@ test.each<[string | Buffer, string]>([
   ['api_key: "clear', 'this is not valid YAML.'],
   [`ca.pem:\n${indented}`, 'has several lines, which YAML would join.'],
   ['api_key: clear\n---\nca.pem: clear', 'has several documents.'],
-  [`API_KEY=x\nCA_PEM=${pem}`, 'line 3: this is not NAME=value.'],
-  ['API_KEY=x\nclear0==', 'line 2: this is not NAME=value.'],
+  [`API_KEY=x\nCA_PEM=${pem}`, 'line 3: this is not NAME=value,'],
+  ['API_KEY=x\nclear0==', 'line 2: this is not NAME=value,'],
+  [`API_KEY=${' '.repeat(500_000)}`, 'or the value is empty.'],
   ['API_KEY=clear#1', 'which programs read differently.'],
   ['API_KEY="clear$HOME"', 'which programs read differently.'],
   ['API_KEY="clear\\d"', 'which programs read differently.'],
