@@ -95,9 +95,10 @@ async function typedHidden(question: string): Promise<Buffer | undefined> {
     await listen((chunk, done) => {
       clearTimeout(quiet);
       if (chunk) input.add(chunk);
-      if (input.state === 'cancelled' || (!chunk && input.state !== 'entered')) throw ended();
-      if (input.state === 'entered') quiet = setTimeout(done, pasteMilliseconds);
+      if (!chunk || input.state === 'cancelled') done();
+      else if (input.state === 'entered') quiet = setTimeout(done, pasteMilliseconds);
     });
+    if (input.state !== 'entered') throw ended();
     return input.bytes;
   } finally {
     stderr.write(`${stderr.isTTY ? bracketedPaste.off : ''}\n`);
@@ -105,45 +106,51 @@ async function typedHidden(question: string): Promise<Buffer | undefined> {
   }
 }
 
-/** Reads one line from a pipe or a file. Later lines stay there for later questions. */
+/** What was read beyond the last answer. Giving it back to the stream would start reading again, and keep the process alive. */
+const unread = new WeakMap<object, Buffer>();
+
+/** Reads one line from a pipe or a file. Later lines answer later questions. */
 async function pipedLine(question: string, signal?: AbortSignal): Promise<string> {
   process.stderr.write(question);
-  let bytes = Buffer.alloc(0);
-  await listen((chunk, done) => {
-    if (!chunk && bytes.length === 0) throw ended();
-    if (!chunk) return done();
-    bytes = Buffer.concat([bytes, chunk]);
+  let bytes = unread.get(process.stdin) ?? Buffer.alloc(0);
+  const lineLength = () => {
     const newline = Buffer.from(encodingOf(bytes) === 'UTF-16LE' ? [10, 0] : [10]);
     const at = bytes.indexOf(newline);
-    if ((at < 0 ? bytes.length : at) > maxBytes) throw new UserError(tooLong);
-    if (at < 0) return;
-    done();
-    process.stdin.unshift(bytes.subarray(at + newline.length));
-    bytes = bytes.subarray(0, at + newline.length);
-  }, signal);
-  return exactTextOf({ name: 'The answer', bytes }).replace(/\r?\n$/, '');
+    return at < 0 ? undefined : at + newline.length;
+  };
+  if (!lineLength()) {
+    await listen((chunk, done) => {
+      if (chunk) bytes = Buffer.concat([bytes, chunk]);
+      if (!chunk || lineLength() || bytes.length > maxBytes) done();
+    }, signal);
+  }
+  const length = lineLength() ?? bytes.length;
+  if (length === 0) throw ended();
+  if (length > maxBytes) throw new UserError(tooLong);
+  unread.set(process.stdin, bytes.subarray(length));
+  return exactTextOf({ name: 'The answer', bytes: bytes.subarray(0, length) }).replace(/\r?\n$/, '');
 }
 
-/** Passes standard input to `receive` until it calls `done` or throws. The end of the input is a call without a chunk. */
-function listen(receive: (chunk: Buffer | undefined, done: () => void) => void, signal?: AbortSignal): Promise<void> {
+/** Passes standard input to `receive` until it calls `done`. The end of the input is a call without a chunk. */
+async function listen(
+  receive: (chunk: Buffer | undefined, done: () => void) => void,
+  signal?: AbortSignal,
+): Promise<void> {
   const { stdin } = process;
-  return new Promise((resolve, reject) => {
-    const stop = (error?: unknown) => {
-      stdin.off('data', pass).off('end', pass).off('error', cancel).pause();
-      signal?.removeEventListener('abort', cancel);
-      if (error) reject(error);
-      else resolve();
-    };
-    const cancel = () => stop(ended());
-    const pass = (chunk?: Buffer | string) => {
-      try {
-        receive(chunk === undefined ? undefined : Buffer.from(chunk), stop);
-      } catch (error) {
-        stop(error);
-      }
-    };
-    if (stdin.readableEnded || signal?.aborted) return cancel();
-    signal?.addEventListener('abort', cancel);
-    stdin.on('data', pass).on('end', pass).on('error', cancel).resume();
+  let [done, cancel] = [() => {}, () => {}];
+  const finished = new Promise<void>((resolve, reject) => {
+    [done, cancel] = [resolve, () => reject(ended())];
   });
+  const pass = (chunk?: Buffer | string) => receive(chunk === undefined ? undefined : Buffer.from(chunk), done);
+  if (signal?.aborted) cancel();
+  else if (stdin.readableEnded) pass();
+  signal?.addEventListener('abort', cancel);
+  stdin.on('data', pass).on('end', pass).on('error', cancel).resume();
+  try {
+    await finished;
+  } finally {
+    // Within a listener for data, a pause would not stop Node.js from reading, and the process would never exit.
+    stdin.off('data', pass).off('end', pass).off('error', cancel).pause();
+    signal?.removeEventListener('abort', cancel);
+  }
 }

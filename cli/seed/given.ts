@@ -17,7 +17,7 @@ export interface Sources {
 }
 
 /** A value from a file or from standard input. */
-export interface GivenValue {
+interface GivenValue {
   readonly field: string;
   readonly value: string;
   /** Where it is, for messages. */

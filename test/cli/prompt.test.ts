@@ -1,3 +1,6 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { HiddenInput } from '../../cli/hidden-input';
 import { ask, askHidden } from '../../cli/prompt';
@@ -76,7 +79,7 @@ test.each(Object.entries(savedAs))('each line of a pipe in %s answers one questi
 });
 
 test('an endless line in a pipe is refused', async () => {
-  const endless = new Readable({ read: () => endless.push('a'.repeat(65_536)) });
+  const endless: Readable = new Readable({ read: () => setImmediate(() => endless.push('a'.repeat(65_536))) });
   use(endless);
   await expect(askHidden('Share: ')).rejects.toThrow('larger than 1 MiB');
 });
@@ -86,4 +89,12 @@ test('a signal cancels a question', async () => {
     use(Object.assign(new PassThrough(), { isTTY }));
     await expect(ask('Retry? ', AbortSignal.timeout(1))).rejects.toThrow('The input ended');
   }
+});
+
+test('a program ends after its last question, although the pipe stays open', async () => {
+  const args = ['-r', 'tsx/cjs', '-e', "require('./cli/prompt').askHidden('Share: ')"];
+  const program = spawn(process.execPath, args, { cwd: join(__dirname, '../..'), timeout: 60_000 });
+  program.stdin.write('one\ntwo\n');
+  expect(await once(program, 'exit')).toEqual([0, null]);
+  program.stdin.destroy();
 });
