@@ -9,6 +9,7 @@ import type { Results } from '../results';
 import { startFromGit } from './cdktf-template';
 import { commit, startFromTarball, vendoredIn, workInClone } from './company';
 import { Folder } from './folder';
+import { followGuides } from './guides';
 
 /**
  * Uses the package as a team does, in folders outside the clone. It needs npm's registry, or its cache.
@@ -48,7 +49,8 @@ export async function checkPackage(
       assert.equal(vendoredIn(template), vendoredIn(project));
       return undefined;
     });
-    await results.run([same, ...more(project)]);
+    const guides = followGuides(results, folder('reader'), join(project.path, 'vendor', vendoredIn(project)));
+    await results.run([same, inOrder('the manual', guides), ...more(project)]);
   } finally {
     if (results.failures.length === failures) rmSync(root, { recursive: true });
     else console.log(`The folders of the package's checks stay in ${root}.`);
