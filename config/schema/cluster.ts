@@ -10,9 +10,11 @@ const nodeGroup = z
   .strictObject({
     /** In order of preference. */
     instanceTypes: distinct(instanceType).min(1),
+    /** Lowest number of nodes. */
     min: z.int().min(0),
     /** Fixed number of nodes. @default - the Cluster Autoscaler sets it, between `min` and `max` */
     desired: z.int().min(0).exactOptional(),
+    /** Highest number of nodes. */
     max: z.int().min(1).max(450),
     /** Size of each node's disk. @default 50 */
     diskGiB: z.int().min(20).max(16_384).default(50),
@@ -27,7 +29,7 @@ const nodeGroup = z
   });
 
 export const cluster = z.strictObject({
-  /** @default '1.35' */
+  /** Raise it by one minor version at a time. @default '1.35' */
   kubernetesVersion: z
     .enum(kubernetesVersions, {
       error: ({ input }) =>

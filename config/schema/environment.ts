@@ -22,9 +22,11 @@ import { versionOverrides } from './versions';
 
 /** Fields of an environment file. docs/refusals/environments.md shows what they refuse. */
 export const fields = z.strictObject({
+  /** 2 to 12 lower-case letters, digits and hyphens. Names of stacks and of AWS resources contain it. */
   name: environmentName,
   /** AWS account. Providers refuse to work in any other. */
   account: accountId,
+  /** AWS region, for example `eu-central-1`. */
   region,
   /** Stages of applications that have their secrets in this environment's Vault. */
   stages: distinct(z.enum(stages)).min(1),
@@ -32,7 +34,9 @@ export const fields = z.strictObject({
   production: z.boolean().default(false),
   /** Removes the protection against deletion. @default false */
   disposable: z.boolean().default(false),
+  /** The VPC. */
   network,
+  /** The EKS cluster. */
   cluster,
   /** Rules for all pods and namespaces, which Gatekeeper enforces. */
   admission: admission.prefault({}),
@@ -46,6 +50,7 @@ export const fields = z.strictObject({
   seal: seal.prefault({}),
   /** Recovery shares, with which holders together can make a root token. They do not unseal. @default - none */
   recovery: recovery.optional(),
+  /** The Vault servers. */
   vault,
   /** Schedule and retention of Vault's snapshots. */
   snapshots: snapshots.prefault({}),

@@ -19,6 +19,7 @@ export const organizationSchema = z.strictObject({
   /** Identity provider of people. @default - people log in by IAM roles only */
   oidc: z
     .strictObject({
+      /** URL of the issuer, without `/.well-known/openid-configuration`. */
       discoveryUrl: issuer,
       /** Name of each persona's group there. @default 'vault-{environment}-{persona}' */
       group: text(

@@ -14,6 +14,7 @@ export const outboundCidrs = publicCidrs.min(1, {
 });
 
 export const vault = z.strictObject({
+  /** Number of servers. With 3, one can fail; with 5, two. */
   nodes: z.literal([3, 5]),
   /** Instance type of Vault's own nodes. @default 'm6i.large' */
   instanceType: instanceType.default('m6i.large'),
@@ -35,6 +36,7 @@ export const vault = z.strictObject({
 
 /** Address of a database server, as its certificate names it. */
 export const database = z.strictObject({
+  /** Name of the server, as in its certificate. */
   host: text(
     (value) => isHost(value) && value === value.toLowerCase(),
     'a host. Write the name or address alone, for example postgres.shop.svc, and the port in port.',
