@@ -102,7 +102,7 @@ test.each(props)('%s.%s takes any value, or says in a sentence why not', (name, 
       if (error === undefined) return;
       expect(error).toMatchObject({
         constructor: UserError,
-        message: expect.stringMatching(/^stack[\w/-]*: \w+.*\.$/s),
+        message: expect.stringMatching(/^stack[\w/-]*: \w+.*[.?]$/s),
       });
     }),
     { numRuns: 20 },

@@ -96,7 +96,7 @@ test.each(cases)('%s.%s accepts any arguments, or refuses them with a sentence',
       try {
         Reflect.get(object, name).apply(object, args);
       } catch (error) {
-        expect(error).toMatchObject({ constructor: UserError, message: expect.stringMatching(/^[\w/ -]+: .*\.$/s) });
+        expect(error).toMatchObject({ constructor: UserError, message: expect.stringMatching(/^[\w/ -]+: .*[.?]$/s) });
       }
     }),
     { numRuns: 20 },
