@@ -21,6 +21,8 @@ interface TenantNewOptions {
   readonly databaseHost?: string;
 }
 
+type Texts = ReadonlyMap<string, string>;
+
 const indexFile = 'tenants/index.ts';
 const fileOf = ({ name }: Environment) => `environments/${name}.ts`;
 
@@ -39,8 +41,9 @@ export function createTenant(name: string, options: TenantNewOptions): void {
       '--database-host is for one environment, because each Vault changes the password. Leave it out, and write each host into its file.',
     );
   }
-  const files = new Map([[file, tenantSource(name, tenant.database?.kind)], ...editsFor(tenant, chosen, project)]);
-  const generated = writeIfValid(files, tenant, chosen, project);
+  const wanted = new Map([[file, tenantSource(name, tenant.database?.kind)], ...editsFor(tenant, chosen, project)]);
+  const files = effective(wanted, name, validated(tenant, chosen, project), project.root);
+  const generated = write(files, project.root);
 
   console.log(`Wrote ${[...files.keys()].join(', ')}, and ${counted(generated.length, 'generated file')}.`);
   const byHand = instructions(tenant, chosen, files);
@@ -87,41 +90,45 @@ function entryOf(name: string): string {
   return `${keyOf(name)}: ${classOf(name)}`;
 }
 
-/** Removes from `files` each change that does not have the intended effect. Returns the generated files that have changed. */
-function writeIfValid(
-  files: Map<string, string>,
-  tenant: NewTenant,
-  chosen: readonly Environment[],
-  project: Project,
-): readonly string[] {
-  const { name } = tenant;
+/**
+ * Returns the environments as they will be with the tenant.
+ *
+ * @throws UserError if one of them has a mistake or a finding.
+ */
+function validated(tenant: NewTenant, chosen: readonly Environment[], project: Project): readonly Environment[] {
+  const { name, database } = tenant;
+  const file = `tenants/${name}.ts`;
   const inputs = project.environments.map((one) => (chosen.includes(one) ? withTenant(one, tenant) : one));
-  const alone = new Map([...files].slice(0, 1));
-  const intended = withChangedDraft(project.root, alone, ({ root }) => {
-    const tenants = { ...project.tenants, [name]: require(join(root, `tenants/${name}.ts`))[classOf(name)] };
+  return withChangedDraft(project.root, new Map([[file, tenantSource(name, database?.kind)]]), ({ root }) => {
+    const tenants = { ...project.tenants, [name]: require(join(root, file))[classOf(name)] };
     const environments = readEnvironments(inputs, { ...project, tenants });
     for (const one of chosen) stacksWithoutFindings({ ...project, tenants, environments }, one.name);
     return environments;
   });
-  const hasEffect = (path: string, check: (draft: Project) => boolean) => {
-    const some = new Map([...files].filter(([file]) => file === path || file.startsWith('tenants/')));
-    try {
-      return withChangedDraft(project.root, some, check);
-    } catch {
-      return false;
-    }
-  };
-  const isListed = hasEffect(indexFile, ({ tenants }) => name in tenants);
-  for (const one of chosen.filter((one) => files.has(fileOf(one)))) {
-    const isIntended = ({ environments }: Project) =>
-      isDeepStrictEqual(environmentNamed(environments, one.name), environmentNamed(intended, one.name));
-    if (!isListed || !hasEffect(fileOf(one), isIntended)) files.delete(fileOf(one));
+}
+
+/** Leaves out the changes that do not have the intended effect. They are tried together, because environments depend on each other. */
+function effective(files: Texts, name: string, intended: readonly Environment[], root: string): Texts {
+  const environmentFiles = intended.map(fileOf).filter((path) => files.has(path));
+  let failed: readonly string[];
+  try {
+    failed = withChangedDraft(root, files, ({ tenants, environments }) => [
+      ...(name in tenants ? [] : [indexFile]),
+      ...intended.filter((one, index) => !isDeepStrictEqual(one, environments[index])).map(fileOf),
+    ]);
+  } catch {
+    failed = environmentFiles.length > 0 ? environmentFiles : [indexFile];
   }
-  if (!isListed) files.delete(indexFile);
-  return withChangedDraft(project.root, files, (draft) => {
-    const undo = writeAll(project.root, files);
+  const rest = new Map([...files].filter(([path]) => !failed.includes(path)));
+  return rest.size === files.size ? files : effective(rest, name, intended, root);
+}
+
+/** Returns the generated files that have changed. */
+function write(files: Texts, root: string): readonly string[] {
+  return withChangedDraft(root, files, (draft) => {
+    const undo = writeAll(root, files);
     try {
-      return refreshGeneratedFiles({ ...draft, root: project.root });
+      return refreshGeneratedFiles({ ...draft, root });
     } catch (error) {
       undo();
       throw error instanceof UserError ? new UserError(`${error.message}\nThe tenant was not added.`) : error;
@@ -129,7 +136,7 @@ function writeIfValid(
   });
 }
 
-function instructions(tenant: NewTenant, chosen: readonly Environment[], written: ReadonlyMap<string, string>) {
+function instructions(tenant: NewTenant, chosen: readonly Environment[], written: Texts) {
   const { name } = tenant;
   const listing = [
     `  ${indexFile}`,

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { followingVersions } from '../../cli/manifest';
 import { vendored } from '../../cli/vendor';
 import { writeAll } from '../../cli/write-all';
@@ -34,6 +35,19 @@ test('the name in vendor/ depends on the files, and not on what they were packed
   expect((await vendored(folder)).path).toBe(path);
   writeFileSync(join(folder, 'dist/cli/strongroom.js'), '// changed');
   expect((await vendored(folder)).path).not.toBe(path);
+});
+
+test('a clone and its Git URL are built by npm, and give the same file', async () => {
+  const clone = built('1.0.0', { scripts: { prepare: 'node build.js' }, files: ['cli', 'dist'] });
+  const build = "require('fs').writeFileSync('dist/cli/strongroom.js', '// built')";
+  writeAll(clone, new Map(Object.entries({ 'index.ts': '', 'build.js': build })));
+  const git = 'git init -q && git add -A && git -c user.name=ann -c user.email=ann@acme.test commit -qm first';
+  execFileSync('sh', ['-c', git], { cwd: clone });
+  await expect(vendored(clone)).rejects.toThrow('Run npm ci there first.');
+  mkdirSync(join(clone, 'node_modules'));
+  const { path, tarball } = await vendored(clone);
+  expect(String(gunzipSync(tarball))).toContain('// built');
+  expect((await vendored(`git+file://${clone}`)).path).toBe(path);
 });
 
 test.each([
