@@ -5,7 +5,7 @@ import { type ClusterProgram, findClusterProgram } from '../cluster-programs';
 import { findKubernetes, findVault } from '../tools';
 
 /** Part of the `config` of an OCI image. */
-interface ImageConfig {
+export interface ImageConfig {
   readonly Entrypoint: readonly [string, ...string[]];
   readonly Cmd?: readonly string[];
   /** Numeric, because the kubelet cannot check `runAsNonRoot` for a name. @default - root */
