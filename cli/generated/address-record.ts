@@ -4,7 +4,7 @@ import { UserError } from '../../constructs/user-error';
 import { type FileKind, mark } from './file-kind';
 import { textAt } from './stale-files';
 
-export const recordFile = 'addresses.json';
+const recordFile = 'addresses.json';
 
 /** The Terraform addresses of the resources that hold data. */
 export const addressRecord: FileKind = {

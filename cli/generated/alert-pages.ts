@@ -28,7 +28,7 @@ function withoutOtherLinks(path: string, text: string, copied: readonly string[]
     (link, label: string, file: string, section = '') => {
       const target = posix.join(posix.dirname(path), file);
       if (copied.includes(target)) return link;
-      const isInstalled = target.startsWith('docs/') && !target.startsWith('docs/access');
+      const isInstalled = target.startsWith('docs/') && !`${target}/`.startsWith('docs/access/');
       return isInstalled ? `${label} (\`node_modules/strongroom/${target}${section}\`)` : label;
     },
   );
