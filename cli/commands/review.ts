@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { UserError } from '../../constructs/user-error';
 import { operations } from '../../constructs/vault/acl/operations';
 import { command, environment, json } from '../command';
 import * as values from '../option-values';
@@ -81,7 +82,7 @@ export function addReviewCommands(program: Command): void {
 
 function addAclCommands(program: Command): void {
   const acl = program.command('acl').description('test Vault policies without a server');
-  command(
+  const can = command(
     acl,
     'can',
     'test whether a token with these policies may make a request, and show which rule decides; exit with 1 if not',
@@ -99,19 +100,28 @@ function addAclCommands(program: Command): void {
     )
     .option('--data <json>', 'parameters of the request, as a JSON object', values.jsonObject)
     .option('--wrap-ttl <seconds>', 'requested TTL of the response-wrapping token', values.seconds)
+    .option('--identity <template=value...>', 'values of the client for templates, such as identity.entity.name=ana')
     .option(...json)
-    .action(async (options) => (await import('../acl')).can(options));
+    .action(async (options) => (await import('../acl/can')).can(options));
+  // Commander would keep the last value, and answer another question than the first one.
+  for (const name of ['path', 'op', 'data', 'wrap-ttl']) {
+    let count = 0;
+    can.on(`option:${name}`, () => {
+      if (++count > 1)
+        throw new UserError(`The option --${name} is given twice. Give it once: acl can tests one request.`);
+    });
+  }
   command(
     acl,
     'decide',
     'read requests from standard input, one JSON object per line, and write a decision for each',
     `acl decide <<< '{"policies": ["path \\"a\\" { capabilities = [\\"read\\"] }"], "path": "a", "op": "read"}'`,
-  ).action(async () => (await import('../acl-decide')).decide(process.stdin, process.stdout));
+  ).action(async () => (await import('../acl/decide')).decide(process.stdin, process.stdout));
   command(acl, 'lint', 'find likely mistakes in policies; exit with 2 if there are any', 'acl lint app.hcl')
-    .argument('<file...>', 'policies, in HCL or JSON')
+    .argument('<file...>', 'policies in HCL or JSON, or folders of them')
     .option('--together', 'treat the files as the policies of one token')
     .option(...json)
-    .action(async (files, options) => (await import('../acl')).lintFiles(files, options));
+    .action(async (files, options) => (await import('../acl/lint')).lintFiles(files, options));
 }
 
 function addListCommands(program: Command): void {

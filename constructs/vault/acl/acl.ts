@@ -1,5 +1,6 @@
 import { UserError } from '../../user-error';
-import { mergeRules } from './merge';
+import { groupBy } from './group-by';
+import { mergeStanzas } from './merge';
 import type { Operation } from './operations';
 import { ParameterCheck, type RefusedParameter, type RequestData } from './parameters';
 import { compare, matches, type Pattern, patternOf } from './pattern';
@@ -157,22 +158,17 @@ export class Acl {
 }
 
 function mergeAll(policies: readonly Policy[], options: AclOptions): MergedRule[] {
-  const byPath = new Map<string, { rule: PolicyRule; sources: MergedRule['sources'][number][] }>();
-  for (const { name, rules, namespace = '' } of policies) {
-    for (const written of rules) {
+  const stanzas = policies.flatMap(({ name, rules, namespace = '' }) =>
+    rules.flatMap((written) => {
       const rule = inPlace(written, namespace, options);
-      if (!rule) continue;
-      const source = { policy: name, ...(rule.line !== undefined && { line: rule.line }) };
-      const existing = byPath.get(rule.path);
-      if (existing) {
-        existing.rule = mergeRules(existing.rule, rule);
-        existing.sources.push(source);
-      } else {
-        byPath.set(rule.path, { rule, sources: [source] });
-      }
-    }
-  }
-  return [...byPath.values()].map((merged) => ({ ...merged, pattern: patternOf(merged.rule.path) }));
+      return rule ? { rule, source: { policy: name, ...(rule.line !== undefined && { line: rule.line }) } } : [];
+    }),
+  );
+  return [...groupBy(stanzas, ({ rule }) => rule.path)].map(([path, same]) => ({
+    rule: mergeStanzas(same.map(({ rule }) => rule)),
+    sources: same.map(({ source }) => source),
+    pattern: patternOf(path),
+  }));
 }
 
 /** The rule for this identity and namespace, or `undefined` if Vault ignores it. */

@@ -1,24 +1,19 @@
 import { UserError } from '../../user-error';
 import type { HclValue } from './hcl';
-import { namesOf, secondsOf, textOf, type Values } from './hcl-values';
+import { namesOf, nested, secondsOf, textOf, type Values, valuesOf } from './hcl-values';
 import type { Capability, ControlGroup, ControlGroupFactor } from './rule';
 
 export function controlGroupOf(value: HclValue, capabilities: readonly string[]): ControlGroup {
-  if (value.kind !== 'object') throw new UserError('control_group must be an object.');
-  const factors = value.items
-    .filter(({ keys: [key] }) => key === 'factor')
-    .flatMap((item) => (item.keys.length > 1 ? [{ name: item.keys[1]!, value: item.value }] : childrenOf(item.value)))
-    .map((factor) => factorOf(factor.name, factor.value, capabilities));
+  const { factor, ttl } = childrenOf(value);
+  const blocks = factor?.kind === 'object' ? factor.items : [];
+  const factors = blocks.map((item) => factorOf(item.keys[0]!, nested(item), capabilities));
   if (factors.length === 0) throw new UserError('no control group factors provided. Write factor "…" { … }.');
-  const ttl = value.items.find(({ keys: [key] }) => key === 'ttl');
-  return { ...(ttl && { ttlSeconds: secondsOf(ttl.value, 'control_group ttl') }), factors };
+  return { ...(ttl && { ttlSeconds: Math.max(0, secondsOf(ttl, 'control_group ttl')) }), factors };
 }
 
 function factorOf(name: string, value: HclValue, capabilities: readonly string[]): ControlGroupFactor {
-  const values: Values = Object.fromEntries(childrenOf(value).map((child) => [child.name, child.value]));
-  const identity: Values = Object.fromEntries(
-    (values['identity'] ? childrenOf(values['identity']) : []).map((child) => [child.name, child.value]),
-  );
+  const values = childrenOf(value);
+  const identity = childrenOf(values['identity']);
   const [groupNames, groupIds] = [namesOf(identity, 'group_names'), namesOf(identity, 'group_ids')];
   const approvals = Number(textOf(identity, 'approvals').approvals ?? 0);
   if (!(approvals > 0) || groupNames.length + groupIds.length === 0)
@@ -36,7 +31,7 @@ function factorOf(name: string, value: HclValue, capabilities: readonly string[]
   };
 }
 
-function childrenOf(value: HclValue): readonly { readonly name: string; readonly value: HclValue }[] {
-  if (value.kind !== 'object') throw new UserError('expected a block { … } in control_group.');
-  return value.items.map(({ keys, value: child }) => ({ name: keys[0]!, value: child }));
+function childrenOf(value: HclValue | undefined): Values {
+  if (value && value.kind !== 'object') throw new UserError('expected a block { … } in control_group.');
+  return valuesOf(value?.items ?? []);
 }

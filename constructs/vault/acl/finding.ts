@@ -1,4 +1,4 @@
-import type { Request } from './acl';
+import type { MergedRule, Request } from './acl';
 
 type LintId =
   | 'inner-star'
@@ -21,6 +21,20 @@ export interface Finding {
   readonly line?: number;
   /** What is wrong, and how to fix it. */
   readonly message: string;
-  /** A request that shows the problem: {@link Acl} decides it in an unexpected way. */
+  /** A request that shows the problem: `Acl` decides it in an unexpected way. */
   readonly witness?: Request;
+}
+
+/** A finding with other IDs than those of `lint`. */
+export type FindingOf<Id extends string> = Omit<Finding, 'lint'> & { readonly lint: Id };
+
+/** Returns the place of the first stanza of a rule. */
+export function placeOfMerged({ pattern, sources: [source] }: MergedRule): Pick<Finding, 'policy' | 'path' | 'line'> {
+  return { ...source!, path: pattern.path };
+}
+
+/** Sorts findings by the order of their policies, then by line. */
+export function inOrder<One extends FindingOf<string>>(findings: One[], policies: readonly { name: string }[]): One[] {
+  const order = new Map(policies.map(({ name }, index) => [name, index]));
+  return findings.sort((a, b) => order.get(a.policy)! - order.get(b.policy)! || (a.line ?? 0) - (b.line ?? 0));
 }

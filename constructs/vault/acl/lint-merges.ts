@@ -1,8 +1,9 @@
 import { Acl, type Policy, type Request } from './acl';
 import type { Finding } from './finding';
+import { groupBy } from './group-by';
 import { placeOf } from './lint-names';
-import type { Operation } from './operations';
 import { ANY_SEGMENT, meet } from './overlap';
+import type { RequestData } from './parameters';
 import { patternOf } from './pattern';
 import { denies, type ParameterLimits, type PolicyRule } from './rule';
 
@@ -11,29 +12,50 @@ interface Stanza {
   readonly rule: PolicyRule;
 }
 
+/** Limits for one path, which keep the work in proportion to the text: different stanzas, and requests for each operation and TTL. */
+const MAX_STANZAS = 50;
+const MAX_REQUESTS = 100;
+
 /** Finds stanzas for one path that allow less together than each alone. */
 export function lintMerges(policies: readonly Policy[]): readonly Finding[] {
-  const byPath = new Map<string, Stanza[]>();
-  for (const policy of policies) {
-    for (const rule of policy.rules) {
-      const key = (policy.namespace ?? '') + rule.path;
-      byPath.set(key, [...(byPath.get(key) ?? []), { policy, rule }]);
-    }
-  }
-  return [...byPath.values()]
-    .filter((stanzas) => stanzas.length > 1 && !stanzas.some(({ rule }) => denies(rule)))
+  const stanzas = policies.flatMap((policy) => policy.rules.map((rule) => ({ policy, rule })));
+  return [...groupBy(stanzas, ({ policy, rule }) => (policy.namespace ?? '') + rule.path).values()]
+    .filter((same) => same.length > 1 && !same.some(({ rule }) => denies(rule)))
+    .filter((same) => same.some(({ rule }) => limitsOf(rule) !== '{}'))
     .flatMap(mergeFindings);
 }
 
-function mergeFindings(stanzas: readonly Stanza[]): readonly Finding[] {
-  const together = new Acl(stanzas.map(({ policy, rule }) => ({ ...policy, rules: [rule] })));
+function limitsOf(rule: PolicyRule): string {
+  const { allowedParameters, deniedParameters, requiredParameters, minWrappingTtlSeconds, maxWrappingTtlSeconds } =
+    rule;
+  const ttls = { minWrappingTtlSeconds, maxWrappingTtlSeconds };
+  return JSON.stringify({ allowedParameters, deniedParameters, requiredParameters, ...ttls });
+}
+
+function mergeFindings(all: readonly Stanza[]): readonly Finding[] {
+  const kinds = groupBy(all, ({ rule }) => `${rule.capabilities} ${limitsOf(rule)}`);
+  const stanzas = all.length <= MAX_STANZAS ? all : [...kinds.values()].slice(0, MAX_STANZAS).map(([first]) => first!);
+  const together = new Acl(all.map(({ policy, rule }) => ({ ...policy, rules: [rule] })));
   const { minWrappingTtlSeconds: min = 0, maxWrappingTtlSeconds: max = 0 } = together.rules[0]!.rule;
   const impossible = max > 0 && max < min;
+  const rules = stanzas.map(({ rule }) => rule);
+  const limits = rules.flatMap(({ allowedParameters = {}, deniedParameters = {} }) => [
+    allowedParameters,
+    deniedParameters,
+  ]);
+  const parameters = [{}, ...[{ [ANY_SEGMENT]: [] }, ...limits].flatMap(parametersOf)].slice(0, MAX_REQUESTS);
+  const ttls = new Set([
+    undefined,
+    ...rules.flatMap((each) => [each.minWrappingTtlSeconds, each.maxWrappingTtlSeconds]),
+  ]);
   return stanzas.flatMap(({ policy, rule }): readonly Finding[] => {
     const others = stanzas.filter((stanza) => stanza.rule !== rule).map((stanza) => nameOf(stanza));
     const place = { policy: policy.name, ...placeOf(rule) };
     const alone = new Acl([{ ...policy, rules: [rule] }]);
-    const witness = requestsOf(policy, rule, stanzas).find(
+    const witness = findRequest(
+      { policy, rule },
+      parameters,
+      ttls,
       (request) => alone.decide(request).allowed && !together.decide(request).allowed,
     );
     if (!witness) return [];
@@ -50,39 +72,31 @@ function mergeFindings(stanzas: readonly Stanza[]): readonly Finding[] {
   });
 }
 
-/** Requests that can show a difference between the stanzas: with one more parameter than the rule needs, and with each TTL in them. */
-function requestsOf(policy: Policy, rule: PolicyRule, stanzas: readonly Stanza[]): readonly Request[] {
+/** Tries requests that can show a difference between the stanzas: with one more parameter than the rule needs, and with each TTL in them. */
+function findRequest(
+  { policy, rule }: Stanza,
+  parameters: readonly RequestData[],
+  ttls: ReadonlySet<number | undefined>,
+  shows: (request: Request) => boolean,
+): Request | undefined {
   const pattern = patternOf((policy.namespace ?? '') + rule.path);
   const path = meet(pattern, pattern)!;
-  const rules = stanzas.map((stanza) => stanza.rule);
   const needed = Object.fromEntries(
     (rule.requiredParameters ?? []).map((name) => [name, rule.allowedParameters?.[name]?.[0] ?? ANY_SEGMENT]),
   );
-  const limits = rules.flatMap(({ allowedParameters = {}, deniedParameters = {} }) => [
-    allowedParameters,
-    deniedParameters,
-  ]);
-  const data = [{}, ...[{ [ANY_SEGMENT]: [] }, ...limits].flatMap(parametersOf)].map((more) => ({
-    ...needed,
-    ...more,
-  }));
-  const ttls = rules.flatMap((each) => [each.minWrappingTtlSeconds, each.maxWrappingTtlSeconds]);
-  return rule.capabilities
-    .filter(
-      (capability): capability is Exclude<typeof capability, 'sudo' | 'deny'> => !/^(sudo|deny)$/.test(capability),
-    )
-    .flatMap((op: Operation) =>
-      data.flatMap((each) =>
-        [...new Set([undefined, ...ttls])].map((ttl) => ({
-          ...{ path, op },
-          ...(Object.keys(each).length > 0 && { data: each }),
-          ...(ttl !== undefined && { wrapTtlSeconds: ttl }),
-        })),
-      ),
-    );
+  for (const op of rule.capabilities) {
+    if (op === 'sudo' || op === 'deny') continue;
+    for (const more of parameters) {
+      const data = { ...needed, ...more };
+      const plain = { path, op, ...(Object.keys(data).length > 0 && { data }) };
+      const found = [...ttls].map((ttl) => (ttl === undefined ? plain : { ...plain, wrapTtlSeconds: ttl })).find(shows);
+      if (found) return found;
+    }
+  }
+  return undefined;
 }
 
-function parametersOf(limits: ParameterLimits): readonly Readonly<Record<string, unknown>>[] {
+function parametersOf(limits: ParameterLimits): readonly RequestData[] {
   return Object.entries(limits).flatMap(([name, values]) =>
     [ANY_SEGMENT, ...values].map((value) => ({ [name]: value })),
   );

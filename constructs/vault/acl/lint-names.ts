@@ -9,6 +9,9 @@ import { directivesIn, isKnownDirective } from './templates';
 const BY_NAME =
   /^identity\.(entity\.name|entity\.aliases\.(\$\{[^}]+\}|[^.]+)\.name|groups\.names\..*|groups\.ids\.[^.]+\.name)$/;
 
+/** Vault's policy `default` has this rule. The name selects the client's own entity, whoever had it before. */
+const OWN_ENTITY = 'identity/entity/name/{{identity.entity.name}}';
+
 /** Finds mistakes in the name of a policy, and in single paths. */
 export function lintNames(policies: readonly Policy[]): readonly Finding[] {
   return policies.flatMap(({ name, rules }) => [
@@ -46,18 +49,19 @@ function pathFindings(rule: PolicyRule): readonly Omit<Finding, 'policy'>[] {
   if (literal.includes('*'))
     findings.push({
       lint: 'inner-star',
-      message:
-        `'*' is a wildcard only at the end. The rule applies to ${open ? 'paths that begin with' : 'the path'} '${literal}', with the ` +
-        `star as a character. Write '+' for one whole segment.`,
+      message: directivesIn(rule.path).some((directive) => directive.includes('*'))
+        ? "'*' is not a wildcard in a template, so Vault finds no value and ignores the rule. Write the whole accessor or key."
+        : `'*' is a wildcard only at the end. The rule applies to ${open ? 'paths that begin with' : 'the path'} '${literal}', with the ` +
+          `star as a character. Write '+' for one whole segment.`,
       witness: { path: rule.path.replaceAll('*', ANY_SEGMENT), op: 'read' },
     });
-  for (const directive of directivesIn(rule.path)) {
+  for (const directive of new Set(directivesIn(rule.path))) {
     if (!isKnownDirective(directive))
       findings.push({
         lint: 'template-unknown',
         message: `Vault has no value for {{${directive}}}, so it ignores the rule. Use a valid one, for example {{identity.entity.id}}.`,
       });
-    else if (BY_NAME.test(directive))
+    else if (BY_NAME.test(directive) && rule.path !== OWN_ENTITY)
       findings.push({
         lint: 'template-name',
         message: `Someone else can get the name in {{${directive}}} later, and this access with it. Use the ID, which is never reused.`,

@@ -1,122 +1,163 @@
+import { UserError } from '../../user-error';
 import { Acl, type MergedRule, type Policy } from './acl';
-import type { Finding } from './finding';
-import type { Operation } from './operations';
+import { type Finding, placeOfMerged as placeOf } from './finding';
+import { type Operation, operationsIn } from './operations';
 import { covers, foldersOf, meet, withSlash } from './overlap';
-import { compare } from './pattern';
-import { denies, type PolicyRule } from './rule';
+import { compare, type Pattern } from './pattern';
+import { PatternIndex } from './pattern-index';
+import { denies } from './rule';
+
+/** One rule decides a path in place of another. */
+export interface Shadow {
+  readonly lint: 'shadowed-deny' | 'shadowing-exact' | 'dead-rule' | 'list-order';
+  readonly winner: MergedRule;
+  readonly loser: MergedRule;
+  readonly path: string;
+  /** Operations whose result the winner changes. */
+  readonly operations: readonly Operation[];
+}
+
+export interface ShadowOptions {
+  /** Returns the operations that are worth a finding. @default - all */
+  readonly relevant?: (shadow: Shadow) => readonly Operation[];
+  /** Most pairs of rules to compare. More are a `UserError`. @default - no limit */
+  readonly maxPairs?: number;
+}
+
+interface Context {
+  readonly acl: Acl;
+  readonly relevant: (shadow: Shadow) => readonly Operation[];
+  readonly near: <Item>(index: PatternIndex<Item>, shape: Pick<Pattern, 'segments' | 'open'>) => readonly Item[];
+}
 
 /** Finds rules that change the effect of rules on other paths. */
-export function lintShadows(acl: Acl, policies: readonly Policy[]): readonly Finding[] {
+export function lintShadows(acl: Acl, policies: readonly Policy[], options: ShadowOptions = {}): readonly Finding[] {
+  const { relevant = ({ operations }) => operations, maxPairs = Number.POSITIVE_INFINITY } = options;
+  let pairs = 0;
+  const near: Context['near'] = (index, shape) => {
+    const found = index.near(shape);
+    pairs += found.length;
+    if (pairs <= maxPairs) return found;
+    throw new UserError(
+      `more than ${maxPairs.toLocaleString('en')} pairs of rules overlap, the limit. Split the policy.`,
+    );
+  };
+  const context = { acl, relevant, near };
+  const wildcards = acl.rules.filter(({ pattern }) => pattern.kind !== 'exact');
   return [
-    ...acl.rules.filter(({ rule }) => denies(rule)).flatMap((deny) => shadowedDenies(acl, deny)),
-    ...acl.rules.flatMap((rule) => shadowingExact(acl, rule, policies)),
-    ...acl.rules.flatMap((rule) => deadRule(acl, rule)),
-    ...listOrder(acl, policies),
+    ...shadowedDenies(context),
+    ...shadowingExact(context, wildcards),
+    ...deadRules(context, wildcards),
+    ...listOrder(context, wildcards, policies),
   ];
 }
 
-function shadowedDenies(acl: Acl, deny: MergedRule): readonly Finding[] {
-  return acl.rules.flatMap((rule) => {
-    const path = meet(deny.pattern, rule.pattern);
-    const op = operationsOf(rule)[0];
-    const { order, because } = compare(rule.pattern, deny.pattern);
-    if (path === undefined || !op || order > 0 || acl.decide({ path, op }).by !== rule) return [];
-    return {
-      ...placeOf(deny),
-      lint: 'shadowed-deny' as const,
-      message:
+function shadowedDenies({ acl, relevant, near }: Context): readonly Finding[] {
+  const granting = indexOf(acl.rules.filter((rule) => operationsIn(rule.rule).length > 0));
+  const denying = acl.rules.filter(({ rule }) => denies(rule));
+  return denying.flatMap((deny) =>
+    near(granting, deny.pattern).flatMap((rule): Finding | [] => {
+      const path = meet(deny.pattern, rule.pattern);
+      const operations = operationsIn(rule.rule);
+      const { order, because } = compare(rule.pattern, deny.pattern);
+      if (path === undefined || order > 0 || acl.decide({ path, op: operations[0]! }).by !== rule) return [];
+      const [op] = relevant({ lint: 'shadowed-deny', winner: rule, loser: deny, path, operations });
+      if (!op) return [];
+      const message =
         `The deny does not apply to '${path}', because ${nameOf(rule)} decides there: ${because}. ` +
-        `Deny '${rule.pattern.path}' as well, or narrow that rule.`,
-      witness: { path, op },
+        `Deny '${rule.pattern.path}' as well, or narrow that rule.`;
+      return { ...placeOf(deny), lint: 'shadowed-deny', message, witness: { path, op } };
+    }),
+  );
+}
+
+function shadowingExact({ acl, relevant }: Context, wildcards: readonly MergedRule[]): readonly Finding[] {
+  const byPath = new Map(acl.rules.map((rule) => [rule.pattern.path, rule]));
+  const rest = new Acl([{ name: 'wildcards', rules: wildcards.map(({ rule }) => rule) }]);
+  return acl.rules.flatMap((exact): Finding | [] => {
+    const { kind, literal: path } = exact.pattern;
+    if (kind !== 'exact' || denies(exact.rule) || path.startsWith('/')) return [];
+    const decides = (op: Operation) => {
+      const bare = /^(list|subscribe)$/.test(op) && path.endsWith('/') ? byPath.get(path.slice(0, -1)) : undefined;
+      const by = bare?.pattern.kind === 'exact' ? bare : rest.decide({ path, op }).by;
+      return by && byPath.get(by.pattern.path);
     };
+    const next = decides('read');
+    if (!next) return [];
+    const operations = operationsIn(next.rule).filter(
+      (op) => !operationsIn(exact.rule).includes(op) && decides(op) === next,
+    );
+    const missing = relevant({ lint: 'shadowing-exact', winner: exact, loser: next, path, operations });
+    const [op] = missing;
+    if (!op) return [];
+    const message =
+      `The rule hides ${nameOf(next)}, which grants ${missing.join(', ')}: an exact path has priority over wildcards. ` +
+      `Add the missing capabilities, or deny the path.`;
+    return { ...placeOf(exact), lint: 'shadowing-exact', message, witness: { path, op } };
   });
 }
 
-function shadowingExact(acl: Acl, exact: MergedRule, policies: readonly Policy[]): readonly Finding[] {
-  const { kind, literal: path } = exact.pattern;
-  const [, next] = kind === 'exact' ? acl.matching(path) : [];
-  if (!next || denies(exact.rule)) return [];
-  const rest = new Acl(policies.map((policy) => ({ ...policy, rules: policy.rules.filter(isNotOn(path, policy)) })));
-  const missing = operationsOf(next).filter(
-    (op) => !operationsOf(exact).includes(op) && rest.decide({ path, op }).by?.pattern.path === next.pattern.path,
-  );
-  const [op] = missing;
-  if (!op) return [];
-  return [
-    {
-      ...placeOf(exact),
-      lint: 'shadowing-exact',
-      message:
-        `The rule hides ${nameOf(next)}, which grants ${missing.join(', ')}: an exact path has priority over wildcards. ` +
-        `Add the missing capabilities, or deny the path.`,
-      witness: { path, op },
-    },
-  ];
-}
-
-function isNotOn(path: string, { namespace = '' }: Policy) {
-  return (rule: PolicyRule) => namespace + rule.path !== path;
-}
-
-function deadRule(acl: Acl, dead: MergedRule): readonly Finding[] {
-  const { kind, literal } = dead.pattern;
-  if (kind === 'exact') {
-    if (!literal.startsWith('/')) return [];
+function deadRules({ acl, relevant, near }: Context, wildcards: readonly MergedRule[]): readonly Finding[] {
+  const index = indexOf(wildcards);
+  return acl.rules.flatMap((dead): Finding | [] => {
+    const { kind, literal, segments } = dead.pattern;
+    if (kind === 'exact') {
+      if (!literal.startsWith('/')) return [];
+      const message =
+        'Vault removes leading slashes from requests, so the rule never applies. Write the path without them.';
+      return { ...placeOf(dead), lint: 'dead-rule', message, witness: { path: literal, op: 'read' } };
+    }
+    // A rule that covers this one also matches its shortest path. No literal segment equals the line break.
+    const shortest = { segments: segments.map((segment) => (segment === '+' ? '\n' : segment)), open: false };
+    const winner = near(index, shortest).find(
+      (rule) => rule !== dead && covers(rule.pattern, dead.pattern) && compare(rule.pattern, dead.pattern).order < 0,
+    );
+    if (!winner) return [];
+    const path = meet(winner.pattern, dead.pattern)!;
+    if (relevant({ lint: 'dead-rule', winner, loser: dead, path, operations: ['read'] }).length === 0) return [];
     const message =
-      'Vault removes leading slashes from requests, so the rule never applies. Write the path without them.';
-    return [{ ...placeOf(dead), lint: 'dead-rule', message, witness: { path: literal, op: 'read' } }];
-  }
-  const winner = acl.rules.find(
-    (rule) =>
-      rule !== dead &&
-      rule.pattern.kind !== 'exact' &&
-      covers(rule.pattern, dead.pattern) &&
-      compare(rule.pattern, dead.pattern).order < 0,
-  );
-  if (!winner) return [];
-  const message =
-    `The rule never applies, because ${nameOf(winner)} decides the same paths: ` +
-    `${compare(winner.pattern, dead.pattern).because}. Delete one of them.`;
-  const path = meet(winner.pattern, dead.pattern)!;
-  return [{ ...placeOf(dead), lint: 'dead-rule', message, witness: { path, op: 'read' } }];
+      `The rule never applies, because ${nameOf(winner)} decides the same paths: ` +
+      `${compare(winner.pattern, dead.pattern).because}. Delete one of them.`;
+    return { ...placeOf(dead), lint: 'dead-rule', message, witness: { path, op: 'read' } };
+  });
 }
 
 /** Finds lists that Vault and OpenBao decide differently, because one prefers the rule for `a/b`, and the other the rule for `a/b/`. */
-function listOrder(vault: Acl, policies: readonly Policy[]): readonly Finding[] {
-  const wildcards = vault.rules.filter(({ pattern }) => pattern.kind !== 'exact');
-  const slashed = wildcards.map(({ pattern }) => withSlash(pattern));
+function listOrder(
+  context: Context,
+  wildcards: readonly MergedRule[],
+  policies: readonly Policy[],
+): readonly Finding[] {
+  const { acl: vault, relevant, near } = context;
+  const slashed = new PatternIndex(
+    wildcards.map(({ pattern }) => withSlash(pattern)),
+    (shape) => shape,
+  );
   const paths = new Set<string | undefined>();
   for (const { pattern } of wildcards) {
     const folders = foldersOf(pattern);
-    if (folders) for (const other of slashed) paths.add(meet(folders, other));
+    if (folders) for (const other of near(slashed, folders)) paths.add(meet(folders, other));
   }
   if (paths.size === 0) return [];
   const openbao = new Acl(policies, { listOrder: 'openbao' });
-  return [...paths].flatMap((path) => {
+  return [...paths].flatMap((path): Finding | [] => {
     if (path === undefined) return [];
     const [inVault, inOpenbao] = [vault, openbao].map((acl) => acl.decide({ path, op: 'list' }));
     if (!inVault?.by || !inOpenbao?.by || inVault.allowed === inOpenbao.allowed) return [];
+    const [op] = relevant({ lint: 'list-order', winner: inVault.by, loser: inOpenbao.by, path, operations: ['list'] });
+    if (!op) return [];
     const verb = (allowed: boolean) => (allowed ? 'allows' : 'refuses');
-    const bare = path.slice(0, -1);
-    return {
-      ...placeOf(inOpenbao.by),
-      lint: 'list-order' as const,
-      message:
-        `Vault ${verb(inVault.allowed)} a list of '${path}', because of ${nameOf(inVault.by)}. OpenBao ${verb(inOpenbao.allowed)} it, ` +
-        `because of this rule. Add a rule for '${bare}'.`,
-      witness: { path, op: 'list' },
-    };
+    const message =
+      `Vault ${verb(inVault.allowed)} a list of '${path}', because of ${nameOf(inVault.by)}. OpenBao ${verb(inOpenbao.allowed)} it, ` +
+      `because of this rule. Add a rule for '${path.slice(0, -1)}'.`;
+    return { ...placeOf(inOpenbao.by), lint: 'list-order', message, witness: { path, op } };
   });
 }
 
-function operationsOf({ rule }: MergedRule): readonly Operation[] {
-  return rule.capabilities.filter((capability) => capability !== 'sudo' && capability !== 'deny');
+function indexOf(rules: readonly MergedRule[]): PatternIndex<MergedRule> {
+  return new PatternIndex(rules, ({ pattern }) => pattern);
 }
 
 function nameOf({ pattern, sources: [source] }: MergedRule): string {
   return `"${pattern.path}" (${source!.policy}${source!.line === undefined ? '' : ` line ${source!.line}`})`;
-}
-
-function placeOf({ pattern, sources: [source] }: MergedRule): Pick<Finding, 'policy' | 'path' | 'line'> {
-  return { ...source!, path: pattern.path };
 }

@@ -1,4 +1,5 @@
-import { denies, normalRule, type ParameterLimits, type PolicyRule, uniqueValues } from './rule';
+import { groupBy } from './group-by';
+import { type Capability, denies, normalRule, type ParameterLimits, type PolicyRule } from './rule';
 
 /**
  * Merges two stanzas for one path as Vault does. A deny wins. Otherwise the result has all their capabilities, and all their limits. So
@@ -7,45 +8,47 @@ import { denies, normalRule, type ParameterLimits, type PolicyRule, uniqueValues
  * Both rules must be in their normal form.
  */
 export function mergeRules(existing: PolicyRule, next: PolicyRule): PolicyRule {
-  if (denies(existing) || denies(next)) return { path: existing.path, capabilities: ['deny'] };
-  const { line: _, ...kept } = existing;
-  const allowed = mergeLimits(existing.allowedParameters, next.allowedParameters);
-  const denied = mergeLimits(existing.deniedParameters, next.deniedParameters);
-  const min = lower(existing.minWrappingTtlSeconds, next.minWrappingTtlSeconds);
-  const max = lower(existing.maxWrappingTtlSeconds, next.maxWrappingTtlSeconds);
-  const { comment = next.comment, controlGroup, subscribeEventTypes } = existing;
-  const group = controlGroup
-    ? { ...controlGroup, factors: [...controlGroup.factors, ...(next.controlGroup?.factors ?? [])] }
-    : next.controlGroup;
+  return mergeStanzas([existing, next]);
+}
+
+/** Like {@link mergeRules}, for one or more stanzas in their order. */
+export function mergeStanzas(rules: readonly PolicyRule[]): PolicyRule {
+  const first = rules[0]!;
+  if (rules.length === 1) return first;
+  if (rules.some(denies)) return { path: first.path, capabilities: ['deny'] };
+  const comment = rules.find((rule) => rule.comment)?.comment;
+  const groups = rules.flatMap((rule) => rule.controlGroup ?? []);
   return normalRule({
-    ...kept,
-    capabilities: [...existing.capabilities, ...next.capabilities] as PolicyRule['capabilities'],
+    path: first.path,
+    capabilities: rules.flatMap((rule) => rule.capabilities as readonly Capability[]),
     ...(comment && { comment }),
-    ...(allowed && { allowedParameters: allowed }),
-    ...(denied && { deniedParameters: denied }),
-    requiredParameters: [...(existing.requiredParameters ?? []), ...(next.requiredParameters ?? [])],
-    ...(min && { minWrappingTtlSeconds: min }),
-    ...(max && { maxWrappingTtlSeconds: max }),
-    // Vault up to 1.21 loses the types of the second stanza if the first has none (acl.go).
-    ...(subscribeEventTypes && {
-      subscribeEventTypes: [...subscribeEventTypes, ...(next.subscribeEventTypes ?? [])],
-    }),
-    mfaMethods: [...(existing.mfaMethods ?? []), ...(next.mfaMethods ?? [])],
-    ...(group && { controlGroup: group }),
+    allowedParameters: mergeLimits(rules.map((rule) => rule.allowedParameters)),
+    deniedParameters: mergeLimits(rules.map((rule) => rule.deniedParameters)),
+    requiredParameters: rules.flatMap((rule) => rule.requiredParameters ?? []),
+    minWrappingTtlSeconds: lowest(rules.map((rule) => rule.minWrappingTtlSeconds)),
+    maxWrappingTtlSeconds: lowest(rules.map((rule) => rule.maxWrappingTtlSeconds)),
+    // Vault up to 1.21 loses the types of later stanzas if the first has none (acl.go).
+    subscribeEventTypes: first.subscribeEventTypes ? rules.flatMap((rule) => rule.subscribeEventTypes ?? []) : [],
+    mfaMethods: rules.flatMap((rule) => rule.mfaMethods ?? []),
+    ...(groups[0] && { controlGroup: { ...groups[0], factors: groups.flatMap(({ factors }) => factors) } }),
   });
 }
 
-function mergeLimits(existing: ParameterLimits | undefined, next: ParameterLimits | undefined) {
-  if (!existing || !next) return existing ?? next;
-  const merged = new Map(Object.entries(existing));
-  for (const [name, values] of Object.entries(next)) {
-    const before = merged.get(name);
-    const anyValue = values.length === 0 || before?.length === 0;
-    merged.set(name, anyValue ? [] : uniqueValues([...(before ?? []), ...values]));
-  }
-  return Object.fromEntries(merged);
+/** An empty list means any value, and so replaces all other lists of its parameter. */
+function mergeLimits(all: readonly (ParameterLimits | undefined)[]): ParameterLimits {
+  const byName = groupBy(
+    all.flatMap((limits) => Object.entries(limits ?? {})),
+    ([name]) => name,
+  );
+  return Object.fromEntries(
+    [...byName].map(([name, entries]) => {
+      const lists = entries.map(([, values]) => values);
+      return [name, lists.some((values) => values.length === 0) ? [] : lists.flat()];
+    }),
+  );
 }
 
-function lower(a: number | undefined, b: number | undefined): number | undefined {
-  return a && b ? Math.min(a, b) : a || b;
+/** Zero means no limit. */
+function lowest(ttls: readonly (number | undefined)[]): number {
+  return ttls.reduce<number>((low, ttl = 0) => (low && ttl ? Math.min(low, ttl) : low || ttl), 0);
 }

@@ -1,5 +1,6 @@
+import { groupBy } from './group-by';
 import { stanzaToHcl } from './hcl-writer';
-import { mergeRules } from './merge';
+import { mergeStanzas } from './merge';
 import { type Capability, checkedRule, type PolicyRule } from './rule';
 
 export type { Capability } from './rule';
@@ -33,12 +34,10 @@ export class PolicyDocument {
 
   /** Returns one rule for each path, merged as in Vault and sorted by path. */
   merged(): readonly PolicyRule[] {
-    const byPath = new Map<string, PolicyRule>();
-    for (const { line: _, ...rule } of this.added) {
-      const existing = byPath.get(rule.path);
-      byPath.set(rule.path, existing ? mergeRules(existing, rule) : rule);
-    }
-    return [...byPath.values()].sort((a, b) => (a.path < b.path ? -1 : 1));
+    const rules = this.added.map(({ line: _, ...rule }) => rule);
+    return [...groupBy(rules, ({ path }) => path).values()]
+      .map(mergeStanzas)
+      .sort((a, b) => (a.path < b.path ? -1 : 1));
   }
 
   /**

@@ -1,10 +1,15 @@
 import { compare, matchesBelowHead, type Pattern } from './pattern';
+import { PatternIndex } from './pattern-index';
+
+/** With more rules for one head, an index is faster than a scan. */
+const SCANNED = 32;
 
 interface Node<Rule> {
   label: string;
   readonly children: Map<number, Node<Rule>>;
   /** Rules with this head, by priority. */
   readonly rules: Rule[];
+  index?: PatternIndex<Rule>;
 }
 
 /**
@@ -24,13 +29,17 @@ export class RuleTrie<Rule extends { readonly pattern: Pattern }> {
       node.rules.push(rule);
       nodes.add(node);
     }
-    for (const { rules } of nodes) rules.sort((a, b) => compare(a.pattern, b.pattern).order);
+    for (const node of nodes) {
+      node.rules.sort((a, b) => compare(a.pattern, b.pattern).order);
+      if (node.rules.length > SCANNED) node.index = new PatternIndex(node.rules, ({ pattern }) => pattern);
+    }
   }
 
   /** Returns the rule that decides `path`. */
   find(path: string): Rule | undefined {
     for (let depth = this.walk(path) - 1; depth >= 0; depth -= 1) {
-      const { rules } = this.way[depth]!;
+      const node = this.way[depth]!;
+      const rules = node.index?.near({ segments: path.split('/'), open: false }) ?? node.rules;
       for (let index = 0; index < rules.length; index += 1) {
         const rule = rules[index]!;
         if (rule.pattern.kind === 'prefix' || matchesBelowHead(rule.pattern, path)) return rule;

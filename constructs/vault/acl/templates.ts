@@ -6,7 +6,7 @@ import { UserError } from '../../user-error';
  */
 export type Identity = Readonly<Record<string, string>>;
 
-const TEMPLATE = /\{\{(.*?)\}\}/gs;
+const TEMPLATE = /\{\{((?:(?!\{\{).)*?)\}\}/gs;
 
 const DIRECTIVES = [
   /^identity\.entity\.(id|name|metadata\..+)$/,

@@ -17,7 +17,7 @@ const anyPath = fc
   .map(([segments, end]) => segments.join('/') + end)
   .filter((path) => !path.includes('+*'));
 
-const rulePath = fc.oneof(anyPath, fc.constantFrom('a', 'a/*', 'a/+', 'data/+/*'));
+export const rulePath = fc.oneof(anyPath, fc.constantFrom('a', 'a/*', 'a/+', 'data/+/*'));
 
 export const requestPath = fc
   .tuple(fc.array(fc.constantFrom('a', 'b', 'ab', 'data', 'x', ''), { minLength: 1, maxLength: 5 }), fc.boolean())

@@ -1,4 +1,4 @@
-import { parse } from '../../../../constructs/vault/acl/parse';
+import { parse, parseWith } from '../../../../constructs/vault/acl/parse';
 
 const rulesOf = (text: string) => parse(text).rules;
 
@@ -33,12 +33,10 @@ path plain { capabilities = [] }`;
 });
 
 test('JSON is read as an object of paths and as a list of such objects', () => {
-  const stanza = '{"capabilities": ["read"], "allowed_parameters": {"a": ["é\\/\\u00e9", 1, true]}}';
+  const stanza = '{"capabilities": ["read"], "allowed_parameters": {"a": ["é/\\u00e9", 1]}}';
   const object = rulesOf(`{"path": {\n"a/*": ${stanza}}}`);
   expect(rulesOf(`{"path": [\n{"a/*": ${stanza}}]}`)).toEqual(object);
-  expect(object).toEqual([
-    { path: 'a/*', line: 2, capabilities: ['read'], allowedParameters: { a: ['é/é', 1, true] } },
-  ]);
+  expect(object).toEqual([{ path: 'a/*', line: 2, capabilities: ['read'], allowedParameters: { a: ['é/é', 1] } }]);
 });
 
 test.each([
@@ -65,7 +63,7 @@ test('an interpolation stays as it is, and escape sequences outside of it are re
   );
 });
 
-/** Vault 1.21.1 refuses these texts, except the last ones. */
+/** Vault 2.0.1 refuses these texts, except the last ones. */
 test.each([
   ['path "a" {\n capabilities = ["reed"] }', 'line 1: invalid capability "reed". Use sudo, read,'],
   ['\npath "a" {\n\n capabilties = [] }', 'line 4: path "a": invalid key "capabilties". Use comment, policy,'],
@@ -93,12 +91,85 @@ test.each([
   ['path "a" { required_parameters = [true] }', 'line 1: required_parameters must be a list of strings.'],
   ['path "a" { control_group = { factor "f" { identity { approvals = 1 } } } }', 'factor "f" must provide an identity'],
   ['path "a" { control_group = {} }', 'line 1: no control group factors provided'],
-  // Vault accepts these, and ignores a part of them.
-  ['path "a" "b" {}', 'line 1: a stanza has one path and one block'],
-  ['{"path": {"a": {}}', 'line 1: the JSON is not valid here.'],
-  ['{"path": {"a": {}, "a": {}}}', "line 1: 'a' is already set on line 1"],
+  ['\uFEFFpath "a" {}', 'line 1: Vault refuses the byte order mark'],
+  ['\npath “a” {}', 'line 2: Vault refuses the character U+201C here. Use straight quotes'],
+  ['path\u00a0"a" {}', 'line 1: Vault refuses the character U+00A0 here.'],
+  ['#\n# \0', 'line 2: Vault refuses the character U+0000 here.'],
+  ['path "a" {} /* open', 'line 1: a comment is not closed.'],
+  ['name = true', 'line 1: name must be a string.'],
+  ['path "a" { comment = <<-E\nx\nE\n}', 'the heredoc has no end. Write E on a line of its own, indented.'],
+  ['path "a" { capabilities = ["deny"] required_parameters = "x" }', 'required_parameters must be a list.'],
+  ['path "a" { max_wrapping_ttl = 99999999999 }', "'99999999999' is not a duration"],
+  [`path "a" { max_wrapping_ttl = "${'11s'.repeat(60)}x" }`, 'is not a duration'],
+  ['{"path": {"a\\/b": {}}}', "line 1: '\\/' is not an escape sequence. Vault refuses it, also in JSON."],
+  ['{\n// why\n"path": {}}', 'line 2: Vault refuses comments in JSON.'],
+  ['{"path": []}', 'line 1: each path has one object'],
+  ['{"path": {"a": {"allowed_parameters": {"x": []}}}}', 'line 1: each path has one object'],
+  // Vault accepts these.
   ['path "a" { allowed_parameters = { "x" = [] "X" = [] } }', "'x' is set twice. Vault ignores case, and keeps one at"],
-  ['path "a" { min_wrapping_ttl = "-5s" }', "error parsing min_wrapping_ttl: '-5s' is not a duration"],
+  ['{"path": {"a": {"capabilities": ["read"}}}', "line 1: expected a value, found '}'."],
 ])('%j is refused', (text, message) => {
   expect(() => parse(text)).toThrow(message);
+});
+
+const read = { path: 'a', capabilities: ['read'] };
+const both = { path: 'a', capabilities: ['read', 'list'] };
+
+/** Vault 2.0.1 accepts these texts, with these rules. */
+test.each<[string, object[]]>([
+  ['path "a" { capabilities = [,"read",,"list"] }', [both]],
+  ['path "a" { capabilities = ["read"] "capabilities" = ["list"] }', [both]],
+  ['path "a" { capabilities = ["read"] policy = "" comment = true }', [read]],
+  ['path "\\xc3\\xa9" {\r\n capabilities = {}\r\n}\r\n', [{ path: 'é', capabilities: [] }]],
+  ['path "a" { max_wrapping_ttl = "+90s" min_wrapping_ttl = "1μs" }', [{ maxWrappingTtlSeconds: 90 }]],
+  [
+    'path "a" { denied_parameters { x = ["1"] } denied_parameters { x = ["2"] y = [] } }',
+    [{ deniedParameters: { x: ['1', '2'], y: [] } }],
+  ],
+  ['{"path": {"a": {"capabilities": ["read",],},},}', [read]],
+  ['{"path": {"a": {"capabilities": ["read"], "capabilities": ["list"], "policy": null}}}', [both]],
+  ['{"path": {"a": {"capabilities": ["read"]}}, "path": {"a": {"capabilities": ["read"]}}}', [read, read]],
+  [
+    '{"path": {"a": {"capabilities": [], "allowed_parameters": [{"x": ["1"]}, {"y": []}]}}}',
+    [{ allowedParameters: { x: ['1'], y: [] } }],
+  ],
+  [
+    '{"path": {"a": {"policy": "read", "control_group": [{"factor": [{"f": [{"identity": [{"group_ids": ["g"], "approvals": 1}]}]}]}]}}}',
+    [{ controlGroup: { factors: [{ name: 'f', groupIds: ['g'], approvals: 1 }] } }],
+  ],
+])('%j is read', (text, rules) => {
+  expect(rulesOf(text)).toMatchObject(rules);
+});
+
+/** Vault 2.0.1 accepts these texts too, and applies only these rules. */
+test.each<[string, string, object[]]>([
+  ['path "a" "b" { capabilities = ["read"] }', 'Vault ignores "b".', [read]],
+  ['path { capabilities = ["read"] }', "a rule for the path 'path'", [{ ...read, path: 'path' }]],
+  ['path "a" { capabilities = ["read"] max_wrapping_ttl = "-5s" }', 'max_wrapping_ttl is negative', [read]],
+  ['{"path": {"a": {"policy": "deny", "policy": "read"}}}', 'Vault uses the last value', [both]],
+  ['{"path": {"a": {"policy": "read"} "b": {"policy": "deny"}}}', 'a comma is missing', [both]],
+  ['{"path": {"a": {"policy": "read"}}} {"path": {"b": {}}}', 'text follows the end', [both]],
+  ['{"path": {"a": {"policy": "read"}}', "a '}' is missing", [both]],
+])('%j has a part that Vault ignores', (text, message, rules) => {
+  const ignored: string[] = [];
+  expect(parseWith(text, (_, part) => ignored.push(part)).merged()).toEqual(rules);
+  expect(ignored).toEqual([expect.stringContaining(message)]);
+  expect(() => parse(text)).toThrow(message);
+});
+
+test('a boolean in a list in JSON is dropped as in Vault, so that any value is allowed', () => {
+  const text = '{"path": {"a": {"policy": "write",\n"allowed_parameters": {"renewable": [false]}}}}';
+  const lines: number[] = [];
+  parseWith(text, (line) => lines.push(line));
+  expect([lines, rulesOf(text)[0]!.allowedParameters]).toEqual([[2], { renewable: [] }]);
+});
+
+test.each([
+  ['lists', `path "a" { allowed_parameters = { a = ${'['.repeat(20_000)}`],
+  ['blocks', 'a { '.repeat(20_000)],
+  ['labels', `${'a '.repeat(20_000)}{}`],
+  ['lists in JSON', `{"path": ${'['.repeat(20_000)}`],
+  ['objects in JSON', '{"a": '.repeat(20_000)],
+])('deeply nested %s are refused with the limit', (_, text) => {
+  expect(() => parse(text)).toThrow('line 1: lists and blocks are nested deeper than 100 levels, the limit.');
 });

@@ -1,11 +1,14 @@
 import fc from 'fast-check';
 import { NaiveAcl } from '../../../../bench/naive-acl';
+import { UserError } from '../../../../constructs/user-error';
 import { Acl, type Policy } from '../../../../constructs/vault/acl/acl';
 import { type Finding, lint } from '../../../../constructs/vault/acl/lint';
-import { parse } from '../../../../constructs/vault/acl/parse';
+import { meet } from '../../../../constructs/vault/acl/overlap';
+import { parse, parseWith } from '../../../../constructs/vault/acl/parse';
 import { matches, patternOf } from '../../../../constructs/vault/acl/pattern';
+import { PatternIndex } from '../../../../constructs/vault/acl/pattern-index';
 import type { PolicyRule } from '../../../../constructs/vault/acl/rule';
-import { documentOf, hardRule, policies, request, requestPath, rule } from './arbitraries';
+import { documentOf, hardRule, policies, request, requestPath, rule, rulePath } from './arbitraries';
 
 /** Every run uses the same values. A failure prints the smallest counterexample. */
 fc.configureGlobal({ seed: 20261122, numRuns: 500 });
@@ -20,6 +23,75 @@ test('the text of a policy parses to the same rules, which have the same text', 
       expect(parsed.merged()).toEqual(document.merged());
       expect(parsed.toHcl()).toBe(text);
     }),
+  );
+});
+
+test('a policy in JSON has the same rules as in HCL, with any spaces and line ends', () => {
+  const stanzas = fc.array(fc.tuple(rule, fc.string({ unit: 'grapheme' })), { minLength: 1, maxLength: 4 });
+  fc.assert(
+    fc.property(stanzas, fc.constantFrom('', ' ', '\t'), (all, indent) => {
+      const rules = all.map(([{ path, capabilities }, comment]) => ({ path, capabilities, comment }));
+      const json = JSON.stringify({ path: rules.map(({ path, ...rest }) => ({ [path]: rest })) }, null, indent);
+      const document = documentOf(rules);
+      for (const text of [json, document.toHcl()])
+        expect(parse(text.replaceAll('\n', '\r\n')).merged()).toEqual(document.merged());
+    }),
+    { numRuns: 150 },
+  );
+});
+
+test('a damaged policy is read, or refused with one of its lines', () => {
+  const texts = [
+    'path "a" {\n capabilities = ["read"]\n denied_parameters = { x = ["y", 1] }\n comment = <<E\nz\nE\n}',
+    '{"path": {"a": {"capabilities": ["read"],\n"denied_parameters": {"x": ["y", 1]}, "max_wrapping_ttl": "1h"}}}',
+  ];
+  const piece = fc.constantFrom('', ...'{}[]=:,"\\#\n', '${', '{{', '/*', 'true', 'null', '"path"', '__proto__');
+  const edits = fc.array(fc.tuple(fc.nat(110), fc.nat(4), piece), { minLength: 1, maxLength: 3 });
+  const outcomes = new Set<string>();
+  fc.assert(
+    fc.property(fc.constantFrom(...texts), edits, (original, all) => {
+      const text = all.reduce((edited, [at, cut, put]) => edited.slice(0, at) + put + edited.slice(at + cut), original);
+      try {
+        parseWith(text, () => outcomes.add('ignored'));
+        outcomes.add('read');
+      } catch (error) {
+        outcomes.add('refused');
+        expect(error).toBeInstanceOf(UserError);
+        // The message of a defect would not end with a full stop.
+        const [, line] = /^line (\d+): .*\.$/s.exec((error as Error).message) ?? [];
+        expect(Number(line)).toBeLessThanOrEqual(text.split('\n').length);
+      }
+    }),
+  );
+  expect([...outcomes].sort()).toEqual(['ignored', 'read', 'refused']);
+});
+
+test('the index of patterns returns every pattern that overlaps', () => {
+  fc.assert(
+    fc.property(fc.array(rulePath, { minLength: 30, maxLength: 60 }), (paths) => {
+      const patterns = paths.map(patternOf);
+      const index = new PatternIndex(patterns, (pattern) => pattern);
+      for (const one of patterns) {
+        const overlapping = (all: typeof patterns) => all.filter((other) => meet(one, other) !== undefined);
+        expect(overlapping(index.near(one)).map(({ path }) => path)).toEqual(
+          overlapping(patterns).map(({ path }) => path),
+        );
+      }
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test('many rules with the same first wildcard decide as in a scan of all rules', () => {
+  fc.assert(
+    fc.property(fc.array(rulePath, { minLength: 90, maxLength: 100 }), fc.array(requestPath), (paths, asked) => {
+      const { rules } = documentOf(paths.map((path) => ({ path: `+/${path}`, capabilities: ['read'] })));
+      const all = [{ name: 'many', rules }];
+      const [acl, naive] = [new Acl(all), new NaiveAcl(mergedOf(all))];
+      for (const path of asked.map((one) => `x/${one}`))
+        expect(acl.decide({ path, op: 'read' }).by?.rule.path).toBe(naive.find({ path, op: 'read' })?.path);
+    }),
+    { numRuns: 50 },
   );
 });
 
