@@ -1,21 +1,26 @@
 import { cpus } from 'node:os';
+import { accessReport } from '../checks/access/report';
 import { table } from '../cli/output';
 import { Acl, type Request } from '../constructs/vault/acl/acl';
 import { parse } from '../constructs/vault/acl/parse';
 import { PolicyDocument } from '../constructs/vault/acl/policy-document';
+import { review } from '../constructs/vault/acl/review';
 import { runProgram } from '../synth/run-program';
 import { NaiveAcl } from './naive-acl';
+import { wildcardTenants } from './wildcard-tenants';
 
 const RUNS = 7;
 const RULES = 200;
+const TENANTS = 20;
 const REQUESTS = 20_000;
 const TEAMS = ['orders', 'payments', 'catalog', 'carts', 'search', 'mail', 'stock', 'prices', 'reports', 'users'];
 
 /** As a platform team's policy looks: mostly exact paths, some folders, some wildcards. */
-function principal(): string {
+function principal(rules = RULES): string {
   const document = new PolicyDocument();
-  for (let index = 0; index < RULES; index += 1) {
-    const [team, number] = [TEAMS[index % TEAMS.length]!, Math.floor(index / TEAMS.length)];
+  for (let index = 0; index < rules; index += 1) {
+    const team = `${TEAMS[index % TEAMS.length]}${index < RULES ? '' : Math.floor(index / RULES)}`;
+    const number = Math.floor((index % RULES) / TEAMS.length);
     if (number < 12) document.allow(`kv/data/${team}/service-${number}/api-keys`, 'read');
     else if (number < 17) document.allow(`kv/metadata/${team}/stage-${number}/*`, 'list', 'read');
     else document.allow(`database/${team}/+/creds-${number}${number === 19 ? '/*' : ''}`, 'read', 'update');
@@ -34,14 +39,28 @@ function requests(): readonly Request[] {
   return Array.from({ length: REQUESTS }, (_, n) => shapes[n % shapes.length]!(TEAMS[n % TEAMS.length]!, n));
 }
 
+/** CPU time, which depends less than wall time on what else the machine runs. */
 function medianSeconds(action: () => unknown): number {
   action();
   const seconds = Array.from({ length: RUNS }, () => {
-    const started = performance.now();
+    const started = process.cpuUsage();
     action();
-    return (performance.now() - started) / 1000;
+    const { user, system } = process.cpuUsage(started);
+    return (user + system) / 1e6;
   });
   return seconds.sort((a, b) => a - b)[Math.floor(RUNS / 2)]!;
+}
+
+/** Measures an action at the usual size and at ten times that. A ratio of about 10 means linear time. */
+function growth<Input>(
+  name: string,
+  usual: number,
+  inputOf: (size: number) => Input,
+  action: (input: Input) => unknown,
+) {
+  // The large input comes first, so that both run compiled code.
+  const [large = 0, small = 0] = [10 * usual, usual].map(inputOf).map((input) => medianSeconds(() => action(input)));
+  return [name, `${usual}`, (small * 1000).toFixed(1), (large * 1000).toFixed(1), (large / small).toFixed(1)];
 }
 
 runProgram(() => {
@@ -73,5 +92,10 @@ runProgram(() => {
       `after one warm-up, one core of ${cpus().length} × ${cpus()[0]?.model}, Node ${process.version}\n`,
   );
   console.log(table(['policy engine', 'decisions/s', 'build ms'], rows));
-  console.log(`\nParsing its policy takes ${milliseconds(medianSeconds(() => parse(text)))} ms.`);
+  console.log(`\nParsing its policy takes ${milliseconds(medianSeconds(() => parse(text)))} ms.\n`);
+  const growths = [
+    growth('acl lint, rules', RULES, principal, (hcl) => review([{ name: 'bench', rules: parse(hcl).rules }])),
+    growth('access report, tenants', TENANTS, wildcardTenants, (stacks) => accessReport('prod', stacks)),
+  ];
+  console.log(table(['work', 'size', 'CPU ms', 'at 10 × the size', 'ratio'], growths));
 });

@@ -1,6 +1,7 @@
 import type { Acl, MergedRule } from '../../constructs/vault/acl/acl';
 import { meet } from '../../constructs/vault/acl/overlap';
 import { type Pattern, patternOf } from '../../constructs/vault/acl/pattern';
+import { PatternIndex } from '../../constructs/vault/acl/pattern-index';
 import { needsSudo } from '../../constructs/vault/acl/sudo-paths';
 import { type Edge, edgesOf } from './edges';
 import type { Mount } from './mounts';
@@ -17,29 +18,24 @@ export interface Escalation {
 
 /** Finds the ways to escalate privileges at the mounts of an environment. */
 export class Escalations {
-  private readonly byMount: ReadonlyMap<
-    string,
-    readonly (Edge & { readonly pattern: Pattern; readonly mount: string })[]
-  >;
+  private readonly edges: PatternIndex<Edge & { readonly pattern: Pattern; readonly mount: string }>;
 
   /** @param pkiMounts Paths of the PKI engines. */
   constructor(
     mounts: readonly Mount[],
     private readonly pkiMounts: readonly string[],
   ) {
-    this.byMount = new Map(
-      mounts.map((mount) => [
-        mount.path,
-        edgesOf([mount]).map((edge) => ({ ...edge, pattern: patternOf(edge.path), mount: mount.path })),
-      ]),
+    const edges = mounts.flatMap((mount) =>
+      edgesOf([mount]).map((edge) => ({ ...edge, pattern: patternOf(edge.path), mount: mount.path })),
     );
+    this.edges = new PatternIndex(edges, ({ pattern }) => pattern);
   }
 
   /** Sorted by privilege. A rule counts even if it limits parameters or requires response wrapping. */
   of(acl: Acl): readonly Escalation[] {
     const found = new Map<string, { readonly paths: Set<string>; readonly mounts: Set<string> }>();
     for (const rule of acl.rules) {
-      for (const edge of this.near(rule)) {
+      for (const edge of this.edges.near(rule.pattern)) {
         const path = meet(edge.pattern, rule.pattern);
         const by = path && this.allowing(acl, edge, path);
         if (!by) continue;
@@ -63,12 +59,5 @@ export class Escalations {
       if (granted && (sudo || !(edge.sudo || needsSudo({ path, op }, this.pkiMounts)))) return by;
     }
     return undefined;
-  }
-
-  /** Edges of the mounts that a rule can match. */
-  private near({ pattern: { head, kind } }: MergedRule) {
-    const parents = [...head.matchAll(/\//g)].flatMap(({ index }) => this.byMount.get(head.slice(0, index)) ?? []);
-    if (kind === 'exact') return parents;
-    return [...parents, ...[...this.byMount].flatMap(([path, edges]) => (path.startsWith(head) ? edges : []))];
   }
 }

@@ -1,5 +1,6 @@
 import { UserError } from '../../constructs/user-error';
 import { Acl, type Policy } from '../../constructs/vault/acl/acl';
+import { groupBy } from '../../constructs/vault/acl/group-by';
 import { parse } from '../../constructs/vault/acl/parse';
 import type { PolicyRule } from '../../constructs/vault/acl/rule';
 import { References } from '../../synth/references';
@@ -42,11 +43,10 @@ export function principalsOf(
   ];
   const byName = new Map(kinds.map((kind) => [longName(kind), { ...kind, logins: [] as Login[] }]));
   for (const login of logins) byName.get(longName(login))!.logins.push(login);
-  const shortNames = [...byName.values()].map(shortName);
-  const repeated = new Set(shortNames.filter((name, index) => shortNames.indexOf(name) !== index));
+  const byShortName = groupBy(byName.values(), shortName);
   return [...byName]
     .map(([name, kind]) => ({
-      name: repeated.has(shortName(kind)) ? name : shortName(kind),
+      name: byShortName.get(shortName(kind))!.length > 1 ? name : shortName(kind),
       policies: kind.policies,
       defaultPolicy: kind.defaultPolicy,
       logins: kind.logins,

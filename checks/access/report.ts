@@ -1,5 +1,8 @@
 import type { Acl } from '../../constructs/vault/acl/acl';
-import { ANY_SEGMENT } from '../../constructs/vault/acl/overlap';
+import { groupBy } from '../../constructs/vault/acl/group-by';
+import { ANY_SEGMENT, withSlash } from '../../constructs/vault/acl/overlap';
+import { patternOf } from '../../constructs/vault/acl/pattern';
+import { PatternIndex } from '../../constructs/vault/acl/pattern-index';
 import { denies, type ParameterLimits, type PolicyRule } from '../../constructs/vault/acl/rule';
 import { needsSudo } from '../../constructs/vault/acl/sudo-paths';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
@@ -68,7 +71,8 @@ export function accessReport(environment: string, stacks: readonly SynthesizedSt
   const { mounts, policies, principals, rules, escalations, pkiMounts } = analyze(stacks);
   const paths = new Set([...policies.values()].flatMap((policy) => policy.rules.map(({ path }) => path)));
   const secrets = stacks.flatMap(secretsOf);
-  const inEngines = [...new Set([...paths, ...secrets])].filter(isInEngine).sort();
+  const named = [...new Set([...paths, ...secrets])].filter(isInEngine).sort();
+  const inEngines = new PatternIndex(named, (path) => patternOf(exampleOf(path)));
   const accessOf = ({ acl }: AccessPrincipal) => accessBy(acl, inEngines, pkiMounts);
   const ofDefault = new Set(accessOf(principals.find(({ name }) => name === 'default')!).map(textOf));
   const reports = principals.map((principal) => {
@@ -115,13 +119,12 @@ function analyze(stacks: readonly SynthesizedStack[]) {
 }
 
 /** Sorted by path. A rule without capabilities is not listed. */
-function accessBy(acl: Acl, inEngines: readonly string[], pkiMounts: readonly string[]): readonly Access[] {
-  const reached = new Map<string, string[]>();
+function accessBy(acl: Acl, inEngines: PatternIndex<string>, pkiMounts: readonly string[]): readonly Access[] {
   const hasWildcards = acl.rules.some(({ rule, pattern }) => pattern.kind !== 'exact' && isInEngine(rule.path));
-  for (const path of hasWildcards ? inEngines : []) {
-    const by = acl.decide({ path: exampleOf(path), op: 'list' }).by?.rule.path;
-    if (by && by !== path) reached.set(by, [...(reached.get(by) ?? []), path]);
-  }
+  // A rule for `a/b` also decides a list of `a/b/`.
+  const shapes = hasWildcards ? acl.rules.flatMap(({ pattern }) => [pattern, withSlash(pattern)]) : [];
+  const near = [...new Set(shapes.flatMap((shape) => inEngines.near(shape)))].sort();
+  const reached = groupBy(near, (path) => acl.decide({ path: exampleOf(path), op: 'list' }).by?.rule.path);
   return acl.rules
     .filter(({ rule }) => rule.capabilities.length > 0)
     .map(({ rule, sources }) => {
@@ -129,7 +132,7 @@ function accessBy(acl: Acl, inEngines: readonly string[], pkiMounts: readonly st
       const useless = !sudo && !denies(rule) && needsSudo({ path: exampleOf(rule.path), op: 'update' }, pkiMounts);
       return {
         path: rule.path,
-        reaches: reached.get(rule.path) ?? [],
+        reaches: (reached.get(rule.path) ?? []).filter((path) => path !== rule.path),
         capabilities: rule.capabilities,
         limits: [...limitsOf(rule), ...(useless ? ['no effect without sudo'] : [])],
         policies: [...new Set(sources.map(({ policy }) => policy))],
