@@ -4,7 +4,7 @@ import { readProject } from '../../config/project';
 import { repositoryId } from '../../config/schema/logins';
 import { type OrganizationInput, organizationSchema } from '../../config/schema/organization';
 import { mistakesIn } from '../../constructs/explain';
-import { text } from '../../constructs/formats';
+import { accountId, text } from '../../constructs/formats';
 import { UserError } from '../../constructs/user-error';
 import { answersTo } from '../questions';
 import { camelCase, isFreeIdentifier } from '../source-text';
@@ -43,6 +43,8 @@ const proposed = {
 } as ProjectAnswers;
 
 const schema = z.object({
+  // A wrong one would be reported again for each IAM role.
+  account: accountId,
   repository: text(/^[\w.-]+\/[\w.-]+$/, 'a repository at GitHub. Write it as OWNER/NAME.'),
   'repository-id': repositoryId,
   sso: organizationSchema.shape.oidc.unwrap().shape.discoveryUrl.optional(),
@@ -70,7 +72,13 @@ export async function projectAnswers(
  */
 export function inputsFrom({ repository, repositoryId, sso, owner, tenant, ...answers }: ProjectAnswers) {
   const discoveryUrl = sso === 'none' ? undefined : sso;
-  const mistakes = mistakesIn(schema, { repository, 'repository-id': repositoryId, sso: discoveryUrl, owner });
+  const mistakes = mistakesIn(schema, {
+    ...answers,
+    repository,
+    'repository-id': repositoryId,
+    sso: discoveryUrl,
+    owner,
+  });
   if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
   checkTenantName(tenant);
   const organization = {
