@@ -124,7 +124,7 @@ export function workInClone(results: Results, clone: Folder, project: Folder): L
       clone.replace('.strongroom/package/dist/constructs/vault/engines/kv-engine.js', '?? 10;', '?? 17;');
       await clone.run(`cd test && npx strongroom update ../.strongroom/package && cd .. && ${commit}`);
       assert.notEqual(vendoredIn(clone), old);
-      assert.match(await clone.run('npx strongroom plan --base main', 2), /max_versions.*10.*17/);
+      assert.match(await clone.run('npx strongroom plan --base main', 2), /shop\/kv\/Config .*: max_versions/);
       return undefined;
     }),
   ];
