@@ -85,9 +85,19 @@ interface CheckovReport {
   };
 }
 
-async function runCheckov({ outdir }: Written, say: Say): Promise<string> {
-  const args = ['--directory', outdir, '--config-file', inProject('.checkov.yaml'), '--soft-fail', '--output', 'json'];
-  const { summary, results }: CheckovReport = JSON.parse(await runTool(await findCheckov(say), args));
+async function runCheckov({ stacks }: Written, say: Say): Promise<string> {
+  const checkov = await findCheckov(say);
+  const files = stacks.map(({ name, json }) => {
+    // Checkov's parser of JSON fails on these blocks, which configure no resource.
+    const { moved: _moved, import: _import, removed: _removed, ...rest } = json;
+    return [`stacks/${name}/cdk.tf.json`, JSON.stringify(rest, null, 2)];
+  });
+  const options = ['--config-file', inProject('.checkov.yaml'), '--soft-fail', '--output', 'json'];
+  let report = '';
+  await withFiles(Object.fromEntries(files), async (_, folder) => {
+    report = await runTool(checkov, ['--directory', folder, ...options]);
+  });
+  const { summary, results }: CheckovReport = JSON.parse(report);
   const failed = (results?.failed_checks ?? []).map((one) => `${one.check_id} ${one.resource} (${one.file_path})`);
   if (failed.length > 0) throw new UserError(failed.join('\n'));
   if (summary.parsing_errors > 0 || summary.passed === 0) {
