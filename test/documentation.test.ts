@@ -195,7 +195,7 @@ describe('a new tenant in prod', () => {
     const [policy] = now.find(({ part }) => part === 'tenant-parcels')!.resources('vault_policy');
     expect(read('README.md')).toContain(`\`\`\`hcl\n${String(policy!.config['policy']).trimEnd()}\n\`\`\``);
     const [old, current] = [before, now].map((stacks) => pageOf(accessReport('prod', stacks)));
-    const gains = changesBetween(old!, current!, 'prod').filter((line) => line.includes('parcels'));
+    const gains = changesBetween(old!, current!, 'dev').filter((line) => line.includes('parcels'));
     expect(gains.length).toBeGreaterThan(1);
     expect(read('docs/add-a-tenant.md')).toContain(indented(gains.join('\n')));
   });
