@@ -17,7 +17,7 @@ export interface HclList {
   readonly values: readonly HclValue[];
 }
 
-export interface HclLiteral {
+interface HclLiteral {
   readonly kind: 'literal';
   readonly value: string | number | boolean;
 }

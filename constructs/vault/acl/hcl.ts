@@ -2,6 +2,7 @@ import { JsonParser } from './hcl-json';
 import { checkNesting, cut, fail, failAt, HclLexer, type Token } from './hcl-lexer';
 import type { HclItem, HclList, HclValue, OnIgnored } from './hcl-tree';
 
+/** @public */
 export type { HclItem, HclObject, HclValue } from './hcl-tree';
 
 /**

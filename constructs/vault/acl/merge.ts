@@ -6,6 +6,8 @@ import { type Capability, denies, normalRule, type ParameterLimits, type PolicyR
  * two policies together can allow less than one of them, or nothing if the limits exclude each other.
  *
  * Both rules must be in their normal form.
+ *
+ * @public
  */
 export function mergeRules(existing: PolicyRule, next: PolicyRule): PolicyRule {
   return mergeStanzas([existing, next]);

@@ -137,6 +137,7 @@ function normalLimits(limits: ParameterLimits | undefined): ParameterLimits | un
   return entries.length > 0 ? Object.fromEntries(entries.sort(byKey)) : undefined;
 }
 
+/** @public */
 export function uniqueValues(values: readonly ParameterValue[]): readonly ParameterValue[] {
   const byText = new Map(values.map((value) => [textOf(value), value]));
   return [...byText].sort(byKey).map(([, value]) => value);
