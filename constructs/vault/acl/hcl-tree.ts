@@ -12,7 +12,7 @@ export interface HclObject {
   readonly items: readonly HclItem[];
 }
 
-export interface HclList {
+interface HclList {
   readonly kind: 'list';
   readonly values: readonly HclValue[];
 }

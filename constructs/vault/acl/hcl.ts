@@ -1,6 +1,6 @@
 import { JsonParser } from './hcl-json';
 import { checkNesting, cut, fail, failAt, HclLexer, type Token } from './hcl-lexer';
-import type { HclItem, HclList, HclValue, OnIgnored } from './hcl-tree';
+import type { HclItem, HclValue, OnIgnored } from './hcl-tree';
 
 /** @public */
 export type { HclItem, HclObject, HclValue } from './hcl-tree';
@@ -61,7 +61,7 @@ class Parser {
     return { kind: 'literal', value: type === 'name' ? value === 'true' : value };
   }
 
-  private list(depth: number): HclList {
+  private list(depth: number): HclValue {
     const values: HclValue[] = [];
     while (!this.take(']')) {
       if (this.take(',')) continue;
