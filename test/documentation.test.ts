@@ -67,7 +67,7 @@ test('every page that the code names exists', () => {
 });
 
 test('the manual has no IDs of requirements, and no numbers of issues', () => {
-  const manual = pages.filter((page) => !page.startsWith('test/') && !page.startsWith('docs/refusals/'));
+  const manual = pages.filter((page) => !page.startsWith('test/'));
   expect(manual.filter((page) => /\b(EC|SD)-[A-Z\d]+-\d|§|\/(issues|pull)\/\d/.test(read(page)))).toEqual([]);
 });
 
@@ -104,7 +104,7 @@ test('the command line accepts every command in the documentation', async () => 
     command.configureOutput({ writeOut: () => {}, writeErr: () => {} });
     return command.commands.length > 0 ? command : command.action(() => {});
   };
-  const commands = pages.filter((page) => !page.startsWith('docs/refusals/')).flatMap((page) => commandsIn(read(page)));
+  const commands = pages.filter((page) => !page.startsWith('test/refusals/')).flatMap((page) => commandsIn(read(page)));
   expect(commands.length).toBeGreaterThan(50);
   const refused = await Promise.all(
     commands.map(async (args) => {

@@ -20,7 +20,7 @@ import { tags } from './tags';
 import { database, vault } from './vault';
 import { versionOverrides } from './versions';
 
-/** Fields of an environment file. docs/refusals/environments.md shows what they refuse. */
+/** Fields of an environment file. */
 export const fields = z.strictObject({
   /** 2 to 12 lower-case letters, digits and hyphens. Names of stacks and of AWS resources contain it. */
   name: environmentName,

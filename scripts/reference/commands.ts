@@ -33,7 +33,8 @@ function sectionOf(command: Command): readonly string[] {
   ];
 }
 
-function meaningOf({ description, defaultValue }: Argument | Option): string {
+function meaningOf({ description, defaultValue, defaultValueDescription }: Argument | Option): string {
+  if (defaultValueDescription) return `${description} (default: ${defaultValueDescription})`;
   if (typeof defaultValue !== 'string') return description;
   return `${description} (default: ${code(defaultValue.replace(`${root}/`, ''))})`;
 }

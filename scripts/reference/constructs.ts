@@ -54,14 +54,14 @@ function sectionOf(source: Source, symbol: ts.Symbol, deep: boolean): readonly s
   ].filter(Boolean);
   const props = signature?.parameters.find((one) => /^(props|options)$/.test(one.name));
   const result = isClass ? checker.getDeclaredTypeOfSymbol(symbol) : signature?.getReturnType();
-  const methods = [...methodsOf(source, type, `${name}.`), ...(result ? methodsOf(source, result, '') : [])];
+  const members = [...membersOf(source, type, `${name}.`), ...(result ? membersOf(source, result, '') : [])];
   const example = docstring.tag('example');
   return [
     `## ${name}`,
     prose(docstring.text),
     head.length > 0 ? block('ts', head.join('\n')) : '',
     props ? fieldTable(source, checker.getNonNullableType(checker.getTypeOfSymbol(props)), 'prop') : '',
-    table(['method', 'meaning'], methods),
+    table(['member', 'meaning'], members),
     ...(example ? ['Example:', block('ts', example)] : useOf(name, path)),
   ];
 }
@@ -79,14 +79,14 @@ function parametersOf({ parameters }: ts.Signature): string {
   return `(${shown.join(', ')})`;
 }
 
-/** Returns a row for each public method that the library declares. */
-function methodsOf(source: Source, type: ts.Type, prefix: string): readonly (readonly string[])[] {
+/** Returns a row for each public method that the library declares, and for each documented property. */
+function membersOf(source: Source, type: ts.Type, prefix: string): readonly (readonly string[])[] {
   return type.getProperties().flatMap((member) => {
     const { valueDeclaration: declaration, name } = member;
     if (!declaration || pathOf(declaration).includes('node_modules') || !isPublic(declaration)) return [];
     const [signature] = source.checker.getTypeOfSymbol(member).getCallSignatures();
     const docstring = docstringOf(source, member);
-    if (!signature || name === 'toString' || docstring.tag('internal') !== undefined) return [];
-    return [[code(`${prefix}${name}${parametersOf(signature)}`), docstring.text]];
+    if ((!signature && !docstring.text) || name === 'toString' || docstring.tag('internal') !== undefined) return [];
+    return [[code(`${prefix}${name}${signature ? parametersOf(signature) : ''}`), docstring.text]];
   });
 }

@@ -8,7 +8,7 @@ import { loadEnvironments } from '../example/project';
 
 restoreAfterEach();
 
-const page = readFileSync('docs/refusals/commands.md', 'utf8');
+const page = readFileSync('test/refusals/commands.md', 'utf8');
 /** The page lists the environments of this repository. A fork has others. */
 const names = loadEnvironments()
   .map(({ name }) => name)

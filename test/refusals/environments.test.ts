@@ -15,7 +15,7 @@ import { tenants } from '../../tenants';
 import { loadEnvironments, parseEnvironment } from '../example/project';
 import { changed, rowsOf } from './rows';
 
-const page = readFileSync(join(__dirname, '../../docs/refusals/environments.md'), 'utf8');
+const page = readFileSync(join(__dirname, 'environments.md'), 'utf8');
 /** The page lists the tenants of this repository. A fork has others. */
 const rows = rowsOf(page.replace("'ecommerce', 'gitops', 'kgc' or 'smart-dairy'", listed(Object.keys(tenants))));
 

@@ -12,7 +12,7 @@ import { platform } from './platform';
 import type { Sample } from './sample';
 import { vault } from './vault';
 
-/** By the name of their page in `docs/refusals`. */
+/** By the name of their table in this folder. */
 const parts = { aws, delivery, engines, platform, vault };
 const samples: Readonly<Record<string, Sample>> = Object.assign({}, ...Object.values(parts));
 const root = join(__dirname, '../..');
@@ -25,7 +25,7 @@ interface Row {
   readonly message: string;
 }
 
-const rows = Object.keys(parts).flatMap((page) => rowsOf(readFileSync(join(root, `docs/refusals/${page}.md`), 'utf8')));
+const rows = Object.keys(parts).flatMap((page) => rowsOf(readFileSync(join(root, `test/refusals/${page}.md`), 'utf8')));
 
 function rowsOf(markdown: string): readonly Row[] {
   return markdown.split(/^## /m).flatMap((section) => {

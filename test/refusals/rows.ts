@@ -1,4 +1,4 @@
-/** A row of a table in docs/refusals: a value that a field refuses, and the message. */
+/** A row of a table in test/refusals: a value that a field refuses, and the message. */
 interface Row {
   readonly section: string;
   /** Path of the field: `vault.nodes` is inside `vault`. */
