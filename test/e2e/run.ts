@@ -4,6 +4,7 @@ import { checkAccount } from './account';
 import { checkWorkflow } from './check-workflow';
 import { allApplications, withoutOperators } from './delivery/settings';
 import { checkInRegion } from './in-region';
+import { deployWithCdktf } from './package/cdktf-deploy';
 import { checkPackage } from './package/package';
 import { wholePlatform } from './platform/settings';
 import { Results } from './results';
@@ -15,7 +16,7 @@ runProgram(async () => {
   const env = { ...process.env };
   const results = new Results();
   const parts: Readonly<Record<string, () => Promise<unknown>>> = {
-    package: () => checkPackage(results, env),
+    package: () => checkPackage(results, env, (project) => deployWithCdktf(results, project)),
     account: () => checkAccount(results),
     up: () => checkUp(results, env),
     region: () => checkInRegion('region', results, env),
@@ -29,7 +30,7 @@ runProgram(async () => {
   const unknown = wanted.find((name) => !known.includes(name));
   if (unknown) throw new Error(`The run has no part '${unknown}'. ${suggestion(unknown, known)}`);
   prepareRunFolder();
-  // `check` repeats `npm test` and the scans of `account`.
+  // `check` repeats the scans of `account`.
   for (const name of wanted.length > 0 ? wanted : known.filter((name) => name !== 'check')) {
     await parts[name]!().catch((error: Error) => results.failures.push(error.message));
   }

@@ -11,7 +11,7 @@ import { checkImports } from './contents';
 import type { Folder } from './folder';
 
 /** Values of a company that is not the example. */
-const acme = {
+export const acme = {
   env: 'acme-prod',
   account: '987654321098',
   region: 'eu-central-1',
