@@ -4,7 +4,11 @@ import { type Image, imageName } from '../../constructs/platform/image';
 import { type ClusterProgram, findClusterProgram } from '../cluster-programs';
 import { findKubernetes, findVault } from '../tools';
 
-/** Part of the `config` of an OCI image. */
+/**
+ * Part of the `config` of an OCI image.
+ *
+ * @public The declarations of other files name it.
+ */
 export interface ImageConfig {
   readonly Entrypoint: readonly [string, ...string[]];
   readonly Cmd?: readonly string[];
