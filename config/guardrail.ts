@@ -6,8 +6,10 @@ export interface SynthesizedElement {
   readonly address: string;
   /** Construct path, for example `prod-seal/unseal-key/Resource`. Name of the stack if the element has no path. */
   readonly path: string;
-  /** Arguments by their Terraform names, for example `enable_key_rotation`. */
+  /** Arguments by their Terraform names, for example `enable_key_rotation`. Text has no escapes: `$${` is `${` here. */
   readonly config: Readonly<Record<string, unknown>>;
+  /** Arguments with Terraform's escapes, which tell text from expressions. @default - the same as `config` */
+  readonly written?: Readonly<Record<string, unknown>>;
 }
 
 /** A stack as a guardrail sees it. It is parsed from Terraform JSON, so it includes overrides. */

@@ -1,10 +1,11 @@
-import { Token } from 'cdktf';
+import { TerraformStack, Token } from 'cdktf';
 import { Construct, type IConstruct } from 'constructs';
 import { z } from 'zod';
 import { mistakesIn, shown } from './explain';
 import { text } from './formats';
 import { requireOneCopy } from './one-copy';
 import { enableConstructDependencies } from './terraform/construct-dependencies';
+import { markAsOwn, recordText } from './terraform/keep-text';
 import { UserError } from './user-error';
 
 /** Schemas for all props. If one is missing, the program does not compile. */
@@ -12,13 +13,16 @@ export type PropSchemas<Props> = { readonly [Name in keyof Props]-?: z.ZodType<P
 
 /**
  * Refuses props that AWS, Kubernetes or Vault would refuse at apply. Call it first in a constructor: the program runs without type
- * checks, so props may be anything.
+ * checks, so props may be anything. It also keeps Terraform from evaluating their text.
  *
  * @throws UserError with a line for each mistake: construct path, prop, value, what is allowed.
  */
 export function checkProps(construct: IConstruct, schema: z.ZodType, props: unknown): void {
   prepareApp(construct);
   refuse(construct, mistakesIn(schema, props));
+  const { scope, id } = construct.node;
+  if (scope && !TerraformStack.isStack(construct)) markAsOwn(scope, id);
+  recordText(construct, props);
 }
 
 /** @throws UserError with a line for each mistake, if there is one. */
@@ -43,6 +47,8 @@ export function newId(scope: IConstruct, id: string, schema: z.ZodType = constru
   prepareApp(scope);
   const problem = mistakesIn(schema, id)[0] ?? whyNotNew(scope, id, argument);
   if (problem) throw new UserError(`${scope.node.path}: ${argument}: ${problem}`);
+  markAsOwn(scope, id);
+  recordText(scope, id);
   return id;
 }
 

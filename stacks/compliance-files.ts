@@ -4,6 +4,7 @@ import { TerraformResource } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import { bundle } from '../config/library';
 import { type Declared, fingerprint, type Role } from '../constructs/compliance/declared';
+import { unescaped } from '../constructs/terraform/templates';
 import { AuthMethod } from '../constructs/vault/auth/auth-method';
 import { KvSecret } from '../constructs/vault/engines/kv-secret';
 import { Principal } from '../constructs/vault/principal';
@@ -18,7 +19,7 @@ export function complianceFiles(environment: string, insideVault: readonly ICons
   const logins: Record<string, Record<string, Role>> = {};
   const rotationDays: Record<string, number> = {};
   for (const one of insideVault) {
-    if (one instanceof Principal) policies[one.policyName] = fingerprint(one.hcl);
+    if (one instanceof Principal) policies[one.policyName] = fingerprint(unescaped(one.hcl));
     else if (one instanceof AuthMethod) logins[one.path] ??= {};
     else if (one instanceof KvSecret && one.rotation)
       rotationDays[one.metadataPath] = one.rotation.toSeconds() / 86_400;

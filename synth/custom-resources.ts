@@ -9,7 +9,7 @@ export function customResources(stacks: readonly SynthesizedStack[], only = /./)
     .flatMap((stack) => stack.resources('helm_release'))
     .flatMap(({ config }) => texts(config['values']))
     .filter((values) => only.test(values))
-    .flatMap((values) => blocks(readValues(unescaped(values))))
+    .flatMap((values) => blocks(readValues(values)))
     .flatMap(({ resources }) => blocks(resources))
     .filter(({ kind }) => kind);
 }
@@ -27,10 +27,5 @@ export function argoApplications(stacks: readonly SynthesizedStack[]): readonly 
   return stacks
     .flatMap((stack) => texts(Object.values(stack.locals.config)))
     .filter((text) => text.startsWith('argoApplication: '))
-    .map((text) => readValues(unescaped(text))[0] as ArgoObjects);
-}
-
-/** Text as Terraform passes it on. An expression stays as it is. */
-export function unescaped(text: string): string {
-  return text.replaceAll('$${', '${').replaceAll('%%{', '%{');
+    .map((text) => readValues(text)[0] as ArgoObjects);
 }

@@ -1,5 +1,6 @@
 import type { Environment } from '../config/environment';
 import type { CheckedStack, SynthesizedElement } from '../config/guardrail';
+import { mapText, unescaped } from '../constructs/terraform/templates';
 import { type Block, blocks, isBlock } from './terraform-json';
 
 export type { SynthesizedElement };
@@ -116,9 +117,12 @@ export class SynthesizedStack implements CheckedStack {
     );
   }
 
-  private element(type: string, address: string, { '//': comment, ...config }: Block): SynthesizedElement {
+  private element(type: string, address: string, { '//': comment, ...written }: Block): SynthesizedElement {
     const path = section(section(comment)['metadata'])['path'];
-    return { type, address, path: typeof path === 'string' ? path : this.name, config };
+    // Terraform does not evaluate these blocks.
+    const config = /^(var|backend)\./.test(address) ? written : mapText(written, unescaped);
+    const element = { type, address, path: typeof path === 'string' ? path : this.name, config };
+    return config === written ? element : { ...element, written };
   }
 }
 

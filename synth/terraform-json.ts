@@ -19,9 +19,9 @@ export function texts(value: unknown): readonly string[] {
   return listOf(value).filter((item) => typeof item === 'string');
 }
 
-/** Whether `value` is a string that is not empty and has no `${…}`, which only Terraform can resolve. */
+/** Whether `value` is a string that is not empty and has no `${…}`, which only Terraform can resolve. `${name}` is text: it is not an expression. */
 export function isLiteral(value: unknown): value is string {
-  return typeof value === 'string' && value !== '' && !/(?<!\$)\$\{/.test(value);
+  return typeof value === 'string' && value !== '' && !/(?<!\$)\$\{(?![A-Za-z_][\w:-]*\})/.test(value);
 }
 
 /** Whether `value` is an attribute of the element at `address`. False for a larger expression that contains the attribute. */

@@ -1,3 +1,4 @@
+import { code, plain } from '../markdown-text';
 import type { Copy } from './copies';
 import type { Login } from './logins';
 import type { AccessReport, PrincipalReport } from './report';
@@ -31,7 +32,7 @@ export function pageOf({ environment, iamRoles, principals, rules, copies, unrea
     `Computed from the policies and logins of all stacks. ${pageMark}`,
     `${principals.length} principals, ${rules} rules; ${escalating.length} can escalate privileges.`,
     ...(iamRoles.length > 0 ? ['', '## Who has access through AWS', '', throughAws, '', '### IAM roles', ''] : []),
-    ...iamRoles.map(({ arn, access }) => `- ${code(arn)}: ${access.join(', ')}`),
+    ...iamRoles.map(({ arn, access }) => `- ${code(arn)}: ${access.map(plain).join(', ')}`),
     ...(copies.length > 0 ? ['', '## Copies in Kubernetes', '', throughKubernetes] : []),
     ...[...new Set(copies.map(({ by }) => by))]
       .sort()
@@ -42,7 +43,7 @@ export function pageOf({ environment, iamRoles, principals, rules, copies, unrea
         .filter((copy) => copy.namespace === namespace)
         .map(
           ({ secret, path, fields, by }) =>
-            `- has the ${deliverers[by][0]} ${code(secret)} from ${code(path)}, by ${by}: ${fields.join(', ')}`,
+            `- has the ${deliverers[by][0]} ${code(secret)} from ${code(path)}, by ${by}: ${fields.map(plain).join(', ')}`,
         ),
     ]),
     ...['', '## Who can escalate privileges'],
@@ -63,7 +64,7 @@ function principalLines({ name, logins, access }: PrincipalReport): readonly str
     ...['', `### ${code(name)}`, ''],
     ...(logins.length > 0 ? logins.map(loginLine) : ['No login has these policies.', '']),
     ...access.flatMap(({ path, capabilities, limits, reaches }) => [
-      `- ${code(path)}: ${[...capabilities, ...limits].join(', ')}`,
+      `- ${code(path)}: ${[...capabilities, ...limits.map(plain)].join(', ')}`,
       ...reaches.map((reached) => `  - ${code(reached)}`),
     ]),
   ];
@@ -71,9 +72,5 @@ function principalLines({ name, logins, access }: PrincipalReport): readonly str
 
 function loginLine({ at, bound, policies, defaultPolicy }: Login): string {
   const given = [...policies, ...(defaultPolicy ? ['default'] : [])].map((name) => `policy ${code(name)}`);
-  return `- logs in at ${code(at)}: ${[...given, ...bound].join(', ')}`;
-}
-
-function code(text: string): string {
-  return `\`${text}\``;
+  return `- logs in at ${code(at)}: ${[...given, ...bound.map(plain)].join(', ')}`;
 }

@@ -59,9 +59,10 @@ export function covers(waiver: Waiver, path: string): boolean {
 /** Content of `.checkov.yaml`, which makes Checkov use the same waivers. */
 export function checkovConfig(waivers: readonly Waiver[]): string {
   const skipped = waivers.filter(({ rule }) => rule.startsWith('CKV'));
-  const reasons = skipped.map(
-    (waiver) =>
-      `# ${waiver.rule} (${waiver.owner}${builtInWaivers.includes(waiver) ? '' : `, until ${waiver.expires}`}): ${waiver.reason}\n`,
+  const reasons = skipped.map((waiver) =>
+    comment(
+      `${waiver.rule} (${waiver.owner}${builtInWaivers.includes(waiver) ? '' : `, until ${waiver.expires}`}): ${waiver.reason}`,
+    ),
   );
   const config = {
     framework: ['terraform_json'],
@@ -71,4 +72,10 @@ export function checkovConfig(waivers: readonly Waiver[]): string {
     'skip-check': skipped.map(({ rule }) => rule),
   };
   return `# Written by \`npm start\` from the waivers of Strongroom and of strongroom.config.ts: change yours there.\n${reasons.join('')}${dump(config)}`;
+}
+
+/** Makes each line a YAML comment. YAML 1.1, which Checkov reads, has more line breaks than `\n`, and allows no control characters. */
+function comment(text: string): string {
+  const lines = text.split(/\r\n|[\n\r\u0085\u2028\u2029]/);
+  return lines.map((line) => `# ${line.replace(/[\p{Cc}\ufffe\uffff]/gu, ' ')}\n`).join('');
 }

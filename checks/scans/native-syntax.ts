@@ -7,11 +7,13 @@ import { type Block, blocks } from '../../synth/terraform-json';
  * In JSON, Trivy 0.70 reads neither nested blocks such as `metadata_options` nor the provider of a resource, and reports their defaults.
  */
 export function nativeSyntax(stack: SynthesizedStack): string {
-  const written = (kind: string, elements: readonly SynthesizedElement[]) =>
+  const blocksOf = (kind: string, elements: readonly SynthesizedElement[]) =>
     elements
       .filter(({ type }) => type.startsWith('aws_'))
-      .map(({ type, address, config }) => block(`${kind} "${type}" "${address.split('.').at(-1)}"`, config));
-  return [...written('resource', stack.allResources()), ...written('data', stack.allData())].join('');
+      .map(({ type, address, config, written = config }) =>
+        block(`${kind} "${type}" "${address.split('.').at(-1)}"`, written),
+      );
+  return [...blocksOf('resource', stack.allResources()), ...blocksOf('data', stack.allData())].join('');
 }
 
 function block(head: string, config: Block): string {

@@ -1,3 +1,4 @@
+import { code, oneLine } from '../../checks/markdown-text';
 import { UserError } from '../../constructs/user-error';
 import type { Review } from './review';
 import { afterwards, commands, decisions, details, gaps, headline, rows, type Section, where } from './words';
@@ -30,7 +31,7 @@ export function comment(review: Review): string {
   ].join('\n\n');
   const folded = details(review).map(
     ({ title, lines }) =>
-      `<details><summary>${title}</summary>\n\n\`\`\`diff\n${lines.map(diffLine).join('\n')}\n\`\`\`\n</details>`,
+      `<details><summary>${title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</summary>\n\n\`\`\`diff\n${lines.map(diffLine).join('\n')}\n\`\`\`\n</details>`,
   );
   const room = LIMIT - Buffer.byteLength(head) - 200;
   if (room < 0)
@@ -48,16 +49,15 @@ export function comment(review: Review): string {
   ].join('\n\n');
 }
 
-/** Signs that GitHub colours: a change is `!`. */
+/** Signs that GitHub colours: a change is `!`. A line must not end the block of code. */
 function diffLine(line: string): string {
-  return line.replace(/^[~±←]/, '!').replace(/^[−×]/, '-');
+  return oneLine(line)
+    .replace(/^( *)(?=```)/, '$1\\')
+    .replace(/^[~±←]/, '!')
+    .replace(/^[−×]/, '-');
 }
 
 /** Shows names and commands as code. Otherwise GitHub could read them as Markdown, mention a user, or link an issue. */
 function marked(text: string): string {
-  return text.replace(/npx .+$|[^\s,]*[^\w\s,.()'=-][^\s,]*|[^\s,]*_[^\s,]*/g, code);
-}
-
-function code(text: string): string {
-  return `\`${text.replaceAll('`', "'")}\``;
+  return oneLine(text).replace(/npx .+$|[^\s,]*[^\w\s,.()'=-][^\s,]*|[^\s,]*_[^\s,]*/g, code);
 }

@@ -1,4 +1,5 @@
 import { type AccessChange, accessChange } from '../../checks/access/gains';
+import { escaped, mapText } from '../../constructs/terraform/templates';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
 import type { Plan, ResourceChange } from '../clients/terraform';
@@ -51,7 +52,7 @@ function versionOf(stack: SynthesizedStack, plan: Plan, side: 'before' | 'after'
   for (const [address, { type, config }] of resources) {
     byType[type] = { ...byType[type], [address.slice(type.length + 1)]: config };
   }
-  return new SynthesizedStack(stack, { ...stack.json, resource: byType });
+  return new SynthesizedStack(stack, { ...stack.json, resource: mapText(byType, escaped) });
 }
 
 /** Without values that are not known before the apply: for these, the synthesized expression stays. */

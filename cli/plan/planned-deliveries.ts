@@ -1,4 +1,5 @@
 import { type Copy, copiesOf } from '../../checks/access/copies';
+import { escaped, mapText } from '../../constructs/terraform/templates';
 import { UserError } from '../../constructs/user-error';
 import { customResources } from '../../synth/custom-resources';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
@@ -17,7 +18,7 @@ export function plannedDeliveries(
   if (!change || change.actions[0] === 'no-op') return { gains: [], losses: [] };
   const before = new SynthesizedStack(stack, {
     ...stack.json,
-    resource: { helm_release: { deliveries: change.before ?? {} } },
+    resource: { helm_release: { deliveries: mapText(change.before ?? {}, escaped) } },
   });
   const copies = (one: SynthesizedStack) => copiesOf([one]).map(copyFact);
   const objects = (one: SynthesizedStack) => customResources([one]).map(deletionFact);

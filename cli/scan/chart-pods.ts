@@ -14,8 +14,8 @@ import { needsDownload } from './run-tool';
  */
 export async function podsOfCharts(stacks: readonly SynthesizedStack[], directory: string): Promise<readonly Block[]> {
   const releases = stacks.flatMap((stack) =>
-    stack.resources('helm_release').map(({ config }) => {
-      const { name, namespace, repository, chart, version, values, set } = config;
+    stack.resources('helm_release').map(({ config, written = config }) => {
+      const { name, namespace, repository, chart, version, values, set } = written;
       const location = repository ? chart : resolve(stack.directory, String(chart));
       // What Terraform knows only after an apply.
       const known = JSON.parse(JSON.stringify({ values, set }).replace(/(?<!\$)\$\{[^}]*\}/g, 'unknown'));

@@ -16,7 +16,7 @@ import { settings } from '../../checks/guardrails/rules/helm-values';
 import { nativeSyntax } from '../../checks/scans/native-syntax';
 import { kubernetesVersions } from '../../config/versions';
 import { UserError } from '../../constructs/user-error';
-import { argoApplications, customResources, unescaped } from '../../synth/custom-resources';
+import { argoApplications, customResources } from '../../synth/custom-resources';
 import { inProject } from '../../synth/project-root';
 import { logFolder, Terraform } from '../clients/terraform';
 import { imagesOf } from '../list';
@@ -150,7 +150,7 @@ async function checkScripts({ stacks, repository }: Written, say: Say): Promise<
     .flatMap(settings)
     .filter(({ name, value }) => /^(args|command)$/.test(name) && String(value).includes('\n'))
     // Kubernetes sets HOSTNAME.
-    .map(({ value }) => `#!/bin/sh -e\n# shellcheck disable=SC3028\n${unescaped(String(value))}`);
+    .map(({ value }) => `#!/bin/sh -e\n# shellcheck disable=SC3028\n${value}`);
   const scripts = Object.fromEntries([...new Set(inPods)].map((text, index) => [`pod-${index + 1}.sh`, text]));
   const shellCheck = await findShellCheck(say);
   await withFiles(scripts, (files) => runTool(shellCheck, [...tracked, ...files]));

@@ -1,10 +1,12 @@
 import { ConfigMapV1 } from '@cdktf/provider-kubernetes/lib/config-map-v1';
 import { CronJobV1 } from '@cdktf/provider-kubernetes/lib/cron-job-v1';
 import { ServiceAccountV1 } from '@cdktf/provider-kubernetes/lib/service-account-v1';
+import { Lazy } from 'cdktf';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { image, namespace } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { escaped } from '../terraform/templates';
 import { caSource, jobContainerSecurity, jobPod, tokenSource } from '../vault-server/job-pod';
 import { releaseName } from '../vault-server/names';
 import { clientLabel } from '../vault-server/network-policies';
@@ -34,9 +36,12 @@ export class ComplianceJob extends Construct {
     checkProps(this, schema, props);
     const metadata = { name: complianceJobName, namespace: props.namespace };
     const account = new ServiceAccountV1(this, 'ServiceAccount', { metadata, automountServiceAccountToken: false });
-    // Terraform would take parts of the code for its own templates.
-    const escaped = Object.entries(props.files).map(([name, text]) => [name, text.replace(/([$%])\{/g, '$1$1{')]);
-    const files = new ConfigMapV1(this, 'Files', { metadata, data: Object.fromEntries(escaped) });
+    // In code, `$${` and `${var.…}` are text too. The tokens keep it from being escaped again.
+    const data = Object.entries(props.files).map(([name, text]) => [
+      name,
+      Lazy.stringValue({ produce: () => escaped(text) }),
+    ]);
+    const files = new ConfigMapV1(this, 'Files', { metadata, data: Object.fromEntries(data) });
     new CronJobV1(this, 'Resource', {
       metadata,
       spec: {

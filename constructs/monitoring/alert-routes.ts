@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { text } from '../formats';
 import type { PropSchemas } from '../props';
+import { goTemplateText } from '../quoting';
 import { severities } from './alert';
 
 /** Who gets the alerts of one severity. */
@@ -82,7 +83,7 @@ export function alertmanagerConfig(routes: AlertRoutes) {
     global: mailServer
       ? {
           smtp_smarthost: mailServer.server,
-          smtp_from: mailServer.from,
+          smtp_from: goTemplateText(mailServer.from),
           smtp_auth_username: mailServer.user,
           smtp_auth_password_file: `${secretsFolder}/smtp-password`,
         }
@@ -117,7 +118,7 @@ export function alertmanagerConfig(routes: AlertRoutes) {
               },
             ],
           }),
-          ...(email && { email_configs: [{ to: email, send_resolved: true }] }),
+          ...(email && { email_configs: [{ to: goTemplateText(email), send_resolved: true }] }),
         };
       }),
     ],

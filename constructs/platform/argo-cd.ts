@@ -1,7 +1,9 @@
 import { Construct } from 'constructs';
 import { z } from 'zod';
+import { shown } from '../explain';
 import { list, namespace, notEmpty, url } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
+import { csvField } from '../quoting';
 import { addDependency } from '../terraform/construct-dependencies';
 import { issuerUrl } from '../vault/formats';
 import { policy } from './admission-policy';
@@ -59,12 +61,16 @@ export interface ArgoCdProps {
   readonly login?: { readonly issuer: string; readonly group: string };
 }
 
+const groupName = notEmpty.refine((name) => !/[\n\r]/.test(name), {
+  error: ({ input }) => `${shown(input)} has a line break, which a policy of Argo CD cannot contain. Remove it.`,
+});
+
 const schema = z.strictObject({
   chart: locatedChart,
   repository: url,
   path: notEmpty,
   namespaces: list(namespace),
-  login: z.strictObject({ issuer: issuerUrl, group: notEmpty }).exactOptional(),
+  login: z.strictObject({ issuer: issuerUrl, group: groupName }).exactOptional(),
 } satisfies PropSchemas<ArgoCdProps>);
 
 /**
@@ -187,7 +193,7 @@ function valuesOf({ namespaces, login }: ArgoCdProps) {
           'policy.csv': [
             'p, role:operator, applications, get, */*, allow',
             'p, role:operator, applications, sync, */*, allow',
-            `g, ${login.group}, role:operator`,
+            `g, ${csvField(login.group)}, role:operator`,
           ].join('\n'),
         }),
       },

@@ -7,6 +7,7 @@ import {
   type ScalarStyleRule,
 } from 'js-yaml';
 import { shown } from '../explain';
+import { escaped } from '../terraform/templates';
 import { UserError } from '../user-error';
 
 /** Helm reads YAML 1.1, in which the listed words are not strings. */
@@ -32,13 +33,13 @@ const options: DumpOptions = {
 /**
  * Helm values as YAML that reviewers can read: a multi-line string keeps its lines, so that a plan shows which of them change.
  *
- * Tokens inside strings stay. Everything else that Terraform would interpolate is escaped. To parse the synthesized text, first replace
- * `$${` with `${` and `%%{` with `%{`.
+ * Tokens inside strings stay. Everything else that Terraform would interpolate is escaped. Pass the result on in a token,
+ * so that it is not escaped again.
  *
  * @throws UserError for a value that is not plain data.
  */
 export function valuesText(values: object): string {
-  return dump(plainData(values, ''), options).replace(/\$\{(?!TfToken\[)|%\{/g, (opening) => opening[0] + opening);
+  return escaped(dump(plainData(values, ''), options));
 }
 
 /** Parses Helm values. @returns each document of the text. @throws Error if it is not YAML. */

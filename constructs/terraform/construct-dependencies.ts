@@ -6,9 +6,9 @@ import {
   TerraformDataSource,
   TerraformModule,
   TerraformResource,
-  TerraformStack,
 } from 'cdktf';
 import type { IConstruct, IDependable } from 'constructs';
+import { stackOf } from './stack-of';
 
 const aspect: IAspect = { visit: applyConstructDependencies };
 
@@ -72,8 +72,4 @@ function isInSameStack(scope: IConstruct, dependency: IConstruct): boolean {
 
 function isApplied(node: IConstruct): node is TerraformResource | TerraformModule {
   return node instanceof TerraformResource || node instanceof TerraformModule;
-}
-
-function stackOf(construct: IConstruct): TerraformStack | undefined {
-  return construct.node.scopes.filter(TerraformStack.isStack).at(-1);
 }

@@ -1,10 +1,11 @@
 import { Policy } from '@cdktf/provider-vault/lib/policy';
-import { Lazy, TerraformStack } from 'cdktf';
+import { TerraformStack } from 'cdktf';
 import { Construct, type IConstruct } from 'constructs';
 import { z } from 'zod';
 import { shown } from '../explain';
 import { text } from '../formats';
 import { checkProps, instanceOf, type PropSchemas } from '../props';
+import { lazyText } from '../terraform/keep-text';
 import { UserError } from '../user-error';
 import { Acl } from './acl/acl';
 import { type Finding, lint } from './acl/lint';
@@ -74,7 +75,7 @@ export class Principal extends Construct {
     this.policyName = name;
     this.policy = new Policy(this, 'Policy', {
       name,
-      policy: Lazy.stringValue({ produce: () => this.hcl }),
+      policy: lazyText(this, () => this.hcl),
     });
     this.node.addValidation({ validate: () => (this.granted.length > 0 ? this.mistakes() : [grantedNothing]) });
   }

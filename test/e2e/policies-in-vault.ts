@@ -15,9 +15,9 @@ export async function policiesInVault(
   const accessors = await accessorsByPath(root);
   const found = new Map<string, string>();
   for (const stack of stacks) {
-    for (const { config, address } of stack.resources('vault_policy')) {
+    for (const { config, address, written = config } of stack.resources('vault_policy')) {
       const name = String(config['name']);
-      const text = interpolate(String(config['policy']), (reference) => accessorOf(stack, reference, accessors));
+      const text = interpolate(String(written['policy']), (reference) => accessorOf(stack, reference, accessors));
       const endpoint = `sys/policies/acl/${name}`;
       if ((await root.call('GET', endpoint)).status === 404) await root.write(endpoint, { policy: text });
       const { policy } = await root.read(endpoint);

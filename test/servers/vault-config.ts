@@ -31,7 +31,9 @@ interface Values {
 
 /** Reads the release from the synthesized stack. @param keyArn ARN of the unseal key, which only Terraform knows. */
 export function readVault(stack: SynthesizedStack, keyArn: string): VaultRelease {
-  const values = stack.resources('helm_release').flatMap(({ config }) => config['values'] as readonly string[]);
+  const values = stack
+    .resources('helm_release')
+    .flatMap(({ config, written = config }) => written['values'] as readonly string[]);
   const releases = values.map((text) => load(interpolate(text, () => keyArn)) as Values);
   const { image, ha } = releases.find(({ server }) => server)!.server!;
   const certificates = releases.flatMap(({ resources = [] }) => resources);

@@ -70,8 +70,8 @@ const plainEndpoint =
   'Use a specific resource of the Vault provider. Otherwise, write dataJson as JSON without secrets or expressions, and remove writeFields.';
 
 /** Terraform stores everything that a `vault_generic_endpoint` sends, and every field in `write_fields`. */
-function isPlainEndpoint({ config }: SynthesizedElement): boolean {
-  const data = config['data_json'];
+function isPlainEndpoint({ config, written = config }: SynthesizedElement): boolean {
+  const data = written['data_json'];
   if (!isLiteral(data) || config['write_fields'] !== undefined) return false;
   try {
     return !leaves(JSON.parse(data)).some(isSecret);

@@ -14,7 +14,7 @@ import { interpolate } from '../../servers/vault-config';
 
 const stacks = synthesizeAll().stacks.filter(({ environment }) => environment.name === 'local');
 const [configMap] = stacks.find(({ part }) => part === 'operations')!.resources('kubernetes_config_map_v1');
-const files = configMap!.config['data'] as Readonly<Record<string, string>>;
+const files = configMap!.written!['data'] as Readonly<Record<string, string>>;
 const policies = stacks.flatMap((stack) => stack.resources('vault_policy')).map(({ config }) => config);
 
 const policy = 'path "shop/data/key" { capabilities = ["read"] }';

@@ -40,8 +40,8 @@ interface Values {
 
 /** What a stack `monitoring` deploys, as the operator and the charts read it. */
 export function deployedMonitoring(stack: SynthesizedStack) {
-  const values = stack.resources('helm_release').flatMap(({ config }) =>
-    texts(config['values']).map((text): Values & { readonly namespace: string } => ({
+  const values = stack.resources('helm_release').flatMap(({ config, written = config }) =>
+    texts(written['values']).map((text): Values & { readonly namespace: string } => ({
       ...(load(interpolate(text, (reference) => `\${${reference}}`)) as Values),
       namespace: String(config['namespace']),
     })),
@@ -66,7 +66,7 @@ export function deployedMonitoring(stack: SynthesizedStack) {
     blackboxExporter: values.find(({ config }) => config?.modules)!.config!,
     dashboards: stack
       .resources('kubernetes_config_map_v1')
-      .flatMap(({ config }) => Object.values(config['data'] as Readonly<Record<string, string>>))
+      .flatMap(({ config, written = config }) => Object.values(written['data'] as Readonly<Record<string, string>>))
       .map((text) => JSON.parse(interpolate(text, (reference) => `\${${reference}}`))),
   };
 }

@@ -48,7 +48,7 @@ test('the aspect is added once, and neither a second aspect nor a second synthes
   const stack = newStack();
   policy(stack, 'own').node.addDependency(new Principal(stack, 'app'));
   new Principal(stack, 'other');
-  expect(Aspects.of(stack).all).toHaveLength(1);
+  expect(Aspects.of(stack).all.filter(({ visit }) => visit === applyConstructDependencies)).toHaveLength(1);
   Aspects.of(stack).add({ visit: applyConstructDependencies });
   Testing.synth(stack);
   expect(orderOf(stack)).toEqual({ own: ['vault_policy.app_Policy'] });
