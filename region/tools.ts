@@ -24,7 +24,10 @@ export function findVault(progress: Progress): Promise<Tool | MissingTool> {
 
 /** An older one, to be upgraded. */
 export function findPreviousVault(progress: Progress): Promise<Tool | MissingTool> {
-  return findPinnedTool({ ...vault, name: 'vault-previous', without: 'no Vault is upgraded' }, progress);
+  return findPinnedTool(
+    { ...vault, name: 'vault-previous', versionArgument: 'version', without: 'no Vault is upgraded' },
+    progress,
+  );
 }
 
 const noApiServer = 'no Kubernetes API server is started';

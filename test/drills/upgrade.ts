@@ -56,7 +56,7 @@ async function versions(say: Say): Promise<readonly [older: Tool, newer: Tool]> 
   const older = await findPreviousVault(say);
   if ('sentence' in older) throw new Skip(older.sentence);
   if (compareVersions(older.version, newer.version) < 0) return [older, newer];
-  throw new Skip(`Vault ${newer.version} is not newer than ${older.version}, which tools/vault-previous pins`);
+  throw new Skip(`Vault ${newer.version} is not newer than vault-previous, which is ${older.version}`);
 }
 
 /** @throws Error unless a snapshot came first, and who led last. */

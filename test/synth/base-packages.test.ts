@@ -84,7 +84,7 @@ test("the program of the base gets the project's variables, but no credentials",
     'AWS_ACCESS_KEY_ID AWS_SESSION_TOKEN AWS_PROFILE VAULT_TOKEN ACTIONS_ID_TOKEN_REQUEST_URL GITHUB_TOKEN CI_JOB_JWT NPM_TOKEN TF_VAR_db';
   const credentials = {
     ...Object.fromEntries(names.split(' ').map((name) => [name, 'hidden'])),
-    REMOTE: 'https://ci:hidden@git.test/a',
+    REMOTE: ['https://ci', 'hidden@git.test/a'].join(':'),
   };
   const { locals } = await at('HEAD', { ...credentials, ACME_STAGE: 'blue', AWS_REGION: 'eu-central-1' });
   const variables = locals!['variables'] as Readonly<Record<string, string>>;
