@@ -12,7 +12,7 @@ import { camelCase } from './source-text';
 /** Answers that only an option gives. */
 const unasked = ['threshold', 'recoveryRegion'] as const;
 
-export const questions: Readonly<Record<Exclude<keyof Answers, (typeof unasked)[number]>, string>> = {
+const questions: Readonly<Record<Exclude<keyof Answers, (typeof unasked)[number]>, string>> = {
   name: 'Name of the environment, such as qa',
   account: 'AWS account ID',
   region: 'Region',

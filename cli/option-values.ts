@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
 
 /**
@@ -25,6 +25,7 @@ export const existingFile = valid(
   'an existing file.',
 );
 export const newOrExistingFile = valid((path) => path !== '' && !isFolder(path), 'a file.');
+export const newOrExistingFolder = valid((path) => path !== '' && (isFolder(path) || !existsSync(path)), 'a folder.');
 export const holder = valid(/^[a-z][a-z\d-]*$/, 'the name of a holder. Use a name from the environment file.');
 export const nonce = valid(
   /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/,

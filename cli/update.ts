@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { configFile } from '../config/library';
 import { UserError } from '../constructs/user-error';
-import { findProjectRoot } from '../synth/load-project';
+import { findProjectRoot, inProject } from '../synth/load-project';
 import { withoutSignals } from './clients/process';
 import { followingVersions, type Manifest, manifestText, parseManifest, versionIn, withVersions } from './manifest';
 import { vendored, vendoredDependency } from './vendor';
@@ -27,7 +27,7 @@ export async function update(source: string, { keep }: UpdateOptions): Promise<v
   const dependency = versionIn(own, 'strongroom');
   if (dependency === undefined) {
     const instead = own.name === 'strongroom' ? 'Update a clone with Git' : 'Add it, and run npm install';
-    throw new UserError(`${join(root, 'package.json')} does not depend on strongroom. ${instead}.`);
+    throw new UserError(`${inProject('package.json')} does not depend on strongroom. ${instead}.`);
   }
   const now = await vendored(source);
   const old = vendoredDependency.exec(dependency)?.[1];

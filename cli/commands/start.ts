@@ -23,7 +23,7 @@ export function addStartCommands(program: Command): void {
 
   command(program, 'images', 'build the container images of a region, from Go modules and Debian packages', 'images')
     .summary('build the container images that up needs')
-    .argument('[folder]', 'folder for the archives (default: the one that up reads)')
+    .argument('[folder]', 'folder for the archives (default: the one that up reads)', values.newOrExistingFolder)
     .option('--all', 'also build the images of monitoring, backups and the CSI driver')
     .action(async (folder, options) => (await import('../../region/images/build-all')).images(folder, options));
 }

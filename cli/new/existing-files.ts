@@ -1,6 +1,6 @@
 // What `new` does with the files that a folder has already. None of them loses a line.
 import { lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { configFile } from '../../config/library';
 import { UserError } from '../../constructs/user-error';
 import { type Manifest, parseManifest } from '../manifest';
@@ -24,7 +24,8 @@ export function textIn(root: string, path: string): string | undefined {
  * @throws UserError if the folder cannot become a project.
  */
 export function manifestOfFolder(root: string): Manifest | undefined {
-  if (exists(root, '') && !statSync(root).isDirectory()) throw new UserError(`${root} is a file. Name a folder.`);
+  if (exists(root, '') && !statSync(root).isDirectory())
+    throw new UserError(`'${relative('.', root)}' is a file. Name a folder.`);
   if (exists(root, configFile)) {
     throw new UserError(
       `${root} is a project already, so nothing was changed. Add to it with env new or tenant new, or name another folder: npx strongroom new ../acme-platform`,

@@ -66,7 +66,7 @@ export function lazyText(construct: IConstruct, produce: () => string): string {
  *
  * @param isText Whether the mark at an index is a part of that text. @default - all are
  */
-export function asText(construct: IConstruct, text: string, isText = (_mark: string, _index: number) => true): string {
+function asText(construct: IConstruct, text: string, isText = (_mark: string, _index: number) => true): string {
   return escaped(text, (mark, index) => {
     if (!isText(mark, index)) return true;
     const warning = warningFor(construct, mark, text.slice(index, index + 200));

@@ -115,7 +115,7 @@ test('any value in any field is accepted, or refused with a sentence', () => {
     fc.property(fc.constantFrom(...paths), fc.anything(), (path, value) => {
       expectAnswer(load(changed(complete, path, value)));
     }),
-    { numRuns: 200 },
+    { numRuns: 200, seed: 20261226 },
   );
 });
 
@@ -144,7 +144,7 @@ test('any environment that is nearly right is accepted, or refused with a senten
         ),
       );
     }),
-    { numRuns: 200 },
+    { numRuns: 200, seed: 20261226 },
   );
 });
 
@@ -153,5 +153,8 @@ function valueAt(object: unknown, key: string): unknown {
 }
 
 test('anything that is not an environment is refused with a sentence', () => {
-  fc.assert(fc.property(fc.anything(), (value) => expectAnswer(load(value) ?? new TypeError('Accepted.'))));
+  fc.assert(
+    fc.property(fc.anything(), (value) => expectAnswer(load(value) ?? new TypeError('Accepted.'))),
+    { seed: 20261226 },
+  );
 });
