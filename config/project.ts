@@ -19,6 +19,8 @@ export interface Project extends Omit<Required<ProjectConfig>, 'organization' | 
   readonly root: string;
   readonly organization: Organization;
   readonly environments: readonly Environment[];
+  /** The environments as the project wrote them, in the same order. */
+  readonly inputs: ProjectConfig['environments'];
 }
 
 const callable = (what: string) =>
@@ -72,7 +74,16 @@ export function readProject(config: ProjectConfig, root: string): Project {
   const { tenants = {}, waivers = [], guardrails = [], versions = {}, pipelines = ['github'] } = config;
   const context = { organization: organizationSchema.parse(config.organization), tenants, versions };
   const environments = readEnvironments(config.environments, context);
-  return { ...context, root, environments, waivers, guardrails, pipelines, extend: config.extend ?? (() => {}) };
+  return {
+    ...context,
+    root,
+    environments,
+    inputs: config.environments,
+    waivers,
+    guardrails,
+    pipelines,
+    extend: config.extend ?? (() => {}),
+  };
 }
 
 /**

@@ -32,11 +32,10 @@ function exampleHost(tenant: string, { name }: Environment): string {
   return `${tenant}-db.${name}.example`;
 }
 
-/** Returns the environment with the tenant, as input for the schema. */
-export function withTenant(environment: Environment, tenant: NewTenant): object {
+/** Returns the fields of an environment that the tenant changes, as input for the schema. */
+export function fieldsWithTenant(environment: Environment, tenant: NewTenant): object {
   const { tenants, namespaces, databases } = additionsFor(tenant, environment);
   return {
-    ...environment,
     tenants: [...environment.tenants, ...tenants],
     namespaces: { ...environment.namespaces, ...namespaces },
     databases: { ...environment.databases, ...databases },

@@ -12,7 +12,7 @@ import { refreshGeneratedFiles } from '../generated-files';
 import { counted } from '../output';
 import { keyOf, withImport, withItem } from '../source-text';
 import { writeAll } from '../write-all';
-import { itemsFor, type NewTenant, sourceWithTenant, withTenant } from './additions';
+import { fieldsWithTenant, itemsFor, type NewTenant, sourceWithTenant } from './additions';
 import { checkTenantName, classOf, type DatabaseKind, databaseKinds, tenantSource } from './tenant-source';
 
 interface TenantNewOptions {
@@ -98,7 +98,10 @@ function entryOf(name: string): string {
 function validated(tenant: NewTenant, chosen: readonly Environment[], project: Project): readonly Environment[] {
   const { name, database } = tenant;
   const file = `tenants/${name}.ts`;
-  const inputs = project.environments.map((one) => (chosen.includes(one) ? withTenant(one, tenant) : one));
+  const inputs = project.inputs.map((input, index) => {
+    const environment = project.environments[index]!;
+    return chosen.includes(environment) ? { ...input, ...fieldsWithTenant(environment, tenant) } : input;
+  });
   return withChangedDraft(project.root, new Map([[file, tenantSource(name, database?.kind)]]), ({ root }) => {
     const tenants = { ...project.tenants, [name]: require(join(root, file))[classOf(name)] };
     const environments = readEnvironments(inputs, { ...project, tenants });

@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sourceWithTenant, withTenant } from '../../cli/tenant-new/additions';
+import { fieldsWithTenant, sourceWithTenant } from '../../cli/tenant-new/additions';
 import { createTenant } from '../../cli/tenant-new/tenant-new';
 import { classOf } from '../../cli/tenant-new/tenant-source';
 import { readEnvironments } from '../../config/project';
@@ -59,6 +59,11 @@ test.each([
   ]);
 });
 
+test('an environment that switches a default off gets the tenant too', async () => {
+  const off = (text: string) => text.replace('} satisfies', '  seal: { breakGlassRoleArn: false },\n} satisfies');
+  expect(await run(project('environments/dev.ts', off), 'shop', {})).toContain('shop is a tenant of dev.');
+});
+
 test('without a list of tenants, only the tenant is written', async () => {
   const root = project(
     'tenants/index.ts',
@@ -100,7 +105,7 @@ test('the file of each example environment can be changed', () => {
 
 test('all environments can get a tenant with a database at once', () => {
   const tenant = { name: 'parcels', database: { kind: 'postgres', host: undefined } } as const;
-  const inputs = example.environments.map((one) => withTenant(one, tenant));
+  const inputs = example.environments.map((one) => ({ ...one, ...fieldsWithTenant(one, tenant) }));
   const tenants = { ...example.tenants, parcels: example.tenants['kgc']! };
   const hosts = readEnvironments(inputs, { ...example, tenants }).map(({ databases }) => databases['parcels-db']!.host);
   expect(new Set(hosts).size).toBe(example.environments.length);
