@@ -91,6 +91,7 @@ export class TestedEnvironment {
     const engines = mounts.map((mount) => `${mount.path}/`).filter(isInEngine);
     if (isInEngine(`${path}/`) && !engines.some((mount) => `${path}/`.startsWith(mount)))
       this.refuse('secrets engine for', path, engines, `Begin the path with one of ${engines.join(', ')}.`);
+    this.refuseUndeclared(path);
     // Vault's HTTP API adds the slash of a list.
     const request = { op: operation, path: operation === 'list' ? path.replace(/\/?$/, '/') : path };
     const { because, sudo } = found.acl.decide(request);
@@ -109,6 +110,21 @@ export class TestedEnvironment {
   stack(part: string): CheckedStack {
     const parts = this.stacks.map((stack) => stack.part);
     return this.stacks[parts.indexOf(part)] ?? this.refuse('stack', part, parts);
+  }
+
+  /** Refuses the path of a secret, a role or a key that the program does not declare, unless it is a secret that someone can read. */
+  private refuseUndeclared(path: string): void {
+    const mount = this.report.mounts.find((one) => path.startsWith(`${one.path}/`));
+    const [endpoint = '', name = ''] = path.slice(`${mount?.path}/`.length).split('/');
+    const paths = pathsIn(this.report);
+    if (!mount || name === '' || paths.includes(path)) return;
+    const exists = mount.type.startsWith('kv')
+      ? endpoint !== 'data' || this.principals.some(({ acl }) => acl.decide({ op: 'read', path }).allowed)
+      : !/^((static-)?creds|sts|issue|sign|encrypt|decrypt)$/.test(endpoint) ||
+        this.stacks.some((stack) =>
+          stack.allResources().some(({ config }) => config['name'] === name || config['role'] === name),
+        );
+    if (!exists) this.refuse('path', path, paths, 'docs/access lists all paths.');
   }
 
   private refuse(kind: string, given: string, known: readonly string[], others?: string): never {

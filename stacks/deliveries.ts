@@ -42,7 +42,7 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
   const namespaces = { ...given.namespaces };
   for (const one of inPods) {
     const { namespace } = one.workload;
-    if (!Object.hasOwn(namespaces, namespace)) throw new UserError(unknownNamespace(one, namespace, given.name));
+    if (!Object.hasOwn(namespaces, namespace)) throw new UserError(unknownNamespace(one, namespace, given));
     if (one instanceof Delivery && one.by instanceof SecretStore && !exists(one.by.login)) {
       refuse(one, [
         `by: Argo CD would create the store '${one.by.name}'. Add gitops to environments/${given.name}.ts, or use another store.`,
@@ -61,7 +61,7 @@ export function needsOfDeliveries(given: Environment, ofTenants: readonly IConst
   const stores = ofTenants.filter((one) => one instanceof SecretStore).filter(({ login }) => exists(login));
   for (const store of stores) {
     const { namespace } = store.login;
-    if (!isKnownNamespace(namespace, given)) throw new UserError(unknownNamespace(store, namespace, given.name));
+    if (!isKnownNamespace(namespace, given)) throw new UserError(unknownNamespace(store, namespace, given));
   }
   checkPods(
     given,

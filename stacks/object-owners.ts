@@ -6,6 +6,7 @@ import { SecretStore } from '../constructs/delivery/external-secrets';
 import { externalSecrets } from '../constructs/delivery/external-secrets-operator';
 import { argoCd, managedKinds } from '../constructs/platform/argo-cd';
 import { ResourceSet } from '../constructs/platform/custom-resources';
+import { suggestion } from '../constructs/suggestion';
 import { platform } from './names';
 
 /** Namespaces of the platform whose secrets one tenant delivers. */
@@ -29,7 +30,7 @@ export function misplacedObjects(environment: Environment, ofTenants: readonly I
   };
   const claimNamespace = (namespace: string, user: IConstruct) => {
     claim(`namespace '${namespace}'`, TerraformStack.of(user));
-    if (!isKnownNamespace(namespace, environment)) mistakes.add(unknownNamespace(user, namespace, environment.name));
+    if (!isKnownNamespace(namespace, environment)) mistakes.add(unknownNamespace(user, namespace, environment));
   };
   for (const set of ofTenants.filter((one) => one instanceof ResourceSet)) {
     for (const { kind, metadata } of set.objects) {
@@ -54,6 +55,8 @@ export function isKnownNamespace(namespace: string, { namespaces }: Environment)
   return Object.hasOwn(namespaces, namespace) || withPlatformSecrets.includes(namespace);
 }
 
-export function unknownNamespace({ node }: IConstruct, namespace: string, environment: string): string {
-  return `${node.path}: '${namespace}' is not a namespace of this environment. Add it to namespaces in environments/${environment}.ts.`;
+export function unknownNamespace({ node }: IConstruct, namespace: string, { name, namespaces }: Environment): string {
+  const add = `Add it to namespaces in environments/${name}.ts.`;
+  const instead = suggestion(namespace, Object.keys(namespaces), add);
+  return `${node.path}: '${namespace}' is not a namespace of this environment. ${instead}`;
 }

@@ -94,7 +94,10 @@ function lossLines(losses: readonly Loss[]): readonly string[] {
     ...lines,
     'If you have renamed or moved it, restore its former name and place.',
     ...(moved
-      ? [`Within one stack, you can instead add a moved block to the new resource: moveFromId('${moved.address}')`]
+      ? [
+          'Within one stack, you can instead move its state to the new construct. TerraformResource comes from cdktf:',
+          `  (construct.node.defaultChild as TerraformResource).moveFromId('${moved.address}');`,
+        ]
       : []),
     'If you want to delete it with its data, or it was never deployed, confirm that:',
     `  npx strongroom check --write --approve ${[...new Set(losses.map(approvalOf))].map(shellWord).join(' ')}`,

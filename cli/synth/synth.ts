@@ -35,7 +35,11 @@ export function synth({ env, details = env !== undefined, json }: SynthOptions):
   }
   console.log(`${(details ? detailLines : summaryLines)(outcomes, project.waivers).join('\n')}\n`);
   for (const { rule, at } of result.unused) {
-    console.log(colour.yellow(`The waiver of ${rule} at '${at}' is not needed. Delete it from strongroom.config.ts.`));
+    const open = result.findings.find(({ guardrail }) => guardrail.id === rule);
+    const instead = open
+      ? `A path begins with its stack, as in '${open.path}'.`
+      : 'Delete it from strongroom.config.ts.';
+    console.log(colour.yellow(`The waiver of ${rule} at '${at}' matches no finding. ${instead}`));
   }
   console.log(totalOf(reports, result.findings));
   console.log(

@@ -59,6 +59,7 @@ test.each([
   [() => tested.can('shop-chekout', 'read', stripe), 'Did you mean shop-checkout?'],
   [() => tested.can('shop-checkout', 'write' as 'read', stripe), "there is no operation 'write'"],
   [() => tested.can('shop-checkout', 'read', 'shp/kv/data/keys/stripe'), 'there is no secrets engine for'],
+  [() => tested.can('group developer', 'read', 'shop/kv/data/unraed'), 'Did you mean shop/kv/data/unread?'],
   [() => tested.stack('tenant-shp'), 'Did you mean tenant-shop?'],
   [() => new TestedEnvironment(config, 'prod'), "There is no environment 'prod'"],
 ])('a typo is an error, and not an empty answer (%#)', (ask, message) => {

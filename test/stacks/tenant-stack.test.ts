@@ -141,7 +141,7 @@ describe('a tenant that delivers secrets', () => {
       }
     }
     expect(() => stacksWith(Elsewhere)).toThrow(
-      "dev-tenant-parcels/elsewhere/else/key: 'parcel' is not a namespace of this environment. Add it to namespaces in environments/dev.ts.",
+      "dev-tenant-parcels/elsewhere/else/key: 'parcel' is not a namespace of this environment. Did you mean parcels?",
     );
   });
 
