@@ -19,12 +19,17 @@ import type { Folder } from './folder';
 
 const { env: name, account, region } = acme;
 const environment = { name, account, region };
-/** Stacks that need no provider but the one for AWS. */
-const stacks = ['network', 'seal', 'snapshots', 'cluster'].map((part) => `${name}-${part}`);
+/** Stacks that need no provider but the one for AWS. `cdktf` ignores their order when it ignores the missing stack `bootstrap`. */
+const waves = [['network', 'seal', 'snapshots'], ['cluster']].map((parts) => parts.map((part) => `${name}-${part}`));
 /** For a stack without a lock file, cdktf would ask the registry, even where a mirror is configured. */
 const options = '--skip-provider-lock --no-color';
 const diff = `npx strongroom ci login ${name} plan -- cdktf diff ${name}-seal ${options}`;
-const deploy = `npx strongroom ci login ${name} apply -- cdktf deploy ${stacks.join(' ')} --auto-approve --ignore-missing-stack-dependencies ${options}`;
+const deploy = waves
+  .map(
+    (stacks) =>
+      `npx strongroom ci login ${name} apply -- cdktf deploy ${stacks.join(' ')} --auto-approve --ignore-missing-stack-dependencies ${options}`,
+  )
+  .join('\n');
 
 export function deployWithCdktf(results: Results, project: Folder): ListrTask[] {
   const servers: (Moto | Eks)[] = [];
@@ -71,7 +76,7 @@ export function deployWithCdktf(results: Results, project: Folder): ListrTask[] 
     }),
     inAccount('cdktf deploy --auto-approve creates the stacks of AWS', async () => {
       const applied = (await project.run(deploy)).match(/Apply complete! Resources: [1-9]\d* added/g);
-      assert.equal(applied?.length, stacks.length);
+      assert.equal(applied?.length, waves.flat().length);
       const request = new DescribeClusterCommand({ name: nameOf(environment) });
       return (await new EKSClient(awsAccess(environment)).send(request)).cluster!.arn;
     }),

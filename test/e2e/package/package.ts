@@ -50,7 +50,8 @@ export async function checkPackage(
       return undefined;
     });
     const guides = followGuides(results, folder('reader'), join(project.path, 'vendor', vendoredIn(project)));
-    await results.run([same, inOrder('the manual', guides), ...more(project)]);
+    const uses = [inOrder('the manual', guides), results.phase('the finished project', () => [...more(project)])];
+    await results.run([same, results.phase('package in use', () => uses, 2)]);
   } finally {
     if (results.failures.length === failures) rmSync(root, { recursive: true });
     else console.log(`The folders of the package's checks stay in ${root}.`);
