@@ -1,4 +1,4 @@
-// Pins an older Vault, for the drill that upgrades it to the one of tools/vault. Only its version is another one: the libraries are built once for both.
+// Pins an older Vault, for the drill that upgrades it to the one of region/pins/vault. Only its version is another one: the libraries are built once for both.
 module strongroom/tools/vault-previous
 
 go 1.25.3
