@@ -28,6 +28,13 @@ export function parsePolicy(text: string): ParsedPolicy {
   if (Buffer.byteLength(text) > limit.bytes)
     throw new UserError(`the policy is larger than 1 MiB, the limit in Vault.`);
   const ignored: ParsedPolicy['ignored'][number][] = [];
+  for (const [index, line] of text.split('\n').entries()) {
+    if (/^[ \t]*(#|\/\/)[^\r]*\r.*\bpath\b/s.test(line)) {
+      const message =
+        'The lines end with CR alone, so Vault reads the rules after this comment as a part of it. Save the file with LF.';
+      ignored.push({ line: index + 1, message });
+    }
+  }
   return { rules: parseWith(text, (line, message) => ignored.push({ line, message })).rules, ignored };
 }
 
@@ -98,5 +105,9 @@ export function looksLikePolicy(file: string, { bytes }: Input): boolean {
   // Without its zero bytes, ASCII in UTF-16 is ASCII.
   const text = bytes.toString('latin1').replaceAll('\0', '');
   if (text === '') return /\.hcl$/i.test(file);
-  return /\bpaths?[ \t]*\\?"[^"\n]*"\s*\{|"path"\s*:\s*(\[\s*)?\{/i.test(text);
+  // A label can have wrong quotes, or none.
+  return (
+    /^[ \t]*paths?[ \t][^=\r\n{]*\{/im.test(text) ||
+    /\bpaths?[ \t]*\\?"[^"\n]*"\s*\{|"path"\s*:\s*(\[\s*)?\{/i.test(text)
+  );
 }

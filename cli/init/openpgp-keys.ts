@@ -14,7 +14,9 @@ export async function keysIn(content: Input | string): Promise<readonly Key[]> {
   const binary = await readKeys({ binaryKeys: input.bytes }).catch(() => undefined);
   if (binary) return binary;
   try {
-    return await keysInText(textOf(input));
+    // Armor is ASCII, apart from comments in any encoding.
+    const text = input.bytes.includes('-----BEGIN PGP ') ? input.bytes.toString('latin1') : textOf(input);
+    return await keysInText(text.replace(/\r\n?/g, '\n'));
   } catch {
     return [];
   }

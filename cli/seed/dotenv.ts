@@ -43,6 +43,10 @@ export function readDotenv(source: string, text: string): readonly Entry[] {
     if (!quote) {
       const value = take(/[^\n]*/y)![0]!.trimEnd();
       if (/[#$\\`]/.test(value)) refuse('has #, $, \\ or `, which programs read differently. Put it in single quotes.');
+      if (/^[‘’“”„]|[^\P{Cc}\t]/u.test(value))
+        refuse(
+          'begins with a typographic quote, or has a control character. Remove it, or put the value in single quotes.',
+        );
       entries.push({ key, line: at, value });
       continue;
     }

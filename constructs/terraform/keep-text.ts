@@ -79,7 +79,7 @@ function asText(construct: IConstruct, text: string, isText = (_mark: string, _i
 
 function warningFor(construct: IConstruct, mark: string, text: string): string | undefined {
   if (mark === '$${' || mark === '%%{') {
-    return `Terraform reads '${mark}' as '${mark.slice(1)}'. Write '${mark.slice(1)}': Strongroom escapes the text of props.`;
+    return `Terraform reads '${mark}' as '${mark.slice(1)}'. Write '${mark.slice(1)}': Strongroom escapes the text of props. To keep '${mark}', write '${mark[0]}${mark}'.`;
   }
   const [, name] = /^\$\{\s*var\.([\w-]+)/.exec(text) ?? [];
   const isDeclared = (one: IConstruct) => one instanceof TerraformVariable && one.friendlyUniqueId === name;

@@ -138,6 +138,19 @@ test('lint exits with 2 if it finds something, and merges the files only with --
   expect(together.status).toBe(2);
 });
 
+test.each(['path “a” {}', "path 'a' {}"])('lint of a folder reports the broken policy %s', async (text) => {
+  file('quotes/good.hcl', 'path "a" { capabilities = ["read"] }');
+  const broken = file('quotes/broken.hcl', text);
+  const { stderr, status } = await acl(['lint', join(folder, 'quotes')]);
+  expect([stderr, status]).toEqual([expect.stringContaining(`${broken}, line 1`), 1]);
+});
+
+test('lint reports rules that a comment swallows, because the lines end with CR', async () => {
+  const policy = file('old-mac.hcl', '# Orders\rpath "a" { capabilities = ["read"] }\r');
+  const { stdout } = await acl(['lint', '--json', policy]);
+  expect(JSON.parse(stdout)).toContainEqual(expect.objectContaining({ lint: 'ignored-text', line: 1 }));
+});
+
 test('lint searches folders, and reports the other files after one that it cannot read', async () => {
   const text = '\npath "orders/data/*" { capabilities = ["list"] }';
   const [east, west] = [file('tree/east/app.hcl', text), file('tree/west/app.hcl', text)];

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { valuesFor } from '../../cli/seed/answers';
+import { readDotenv } from '../../cli/seed/dotenv';
 import { parseGiven, readGiven } from '../../cli/seed/given';
 import { asked, random } from '../../constructs/vault/engines/kv-field';
 import { pem, savedAs } from './saved-as';
@@ -131,4 +132,8 @@ describe('a value from a file', () => {
       /^--value-file: the file for 'api_key' does not exist. Check its name.$/,
     );
   });
+});
+
+test.each(['KEY=“a”', 'KEY=a\x1a'])('the doubtful value in %j is refused', (text) => {
+  expect(() => readDotenv('.env', text)).toThrow('typographic quote, or has a control character');
 });
