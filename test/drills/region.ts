@@ -123,7 +123,7 @@ export class Region {
       VAULT_CACERT: this.authority.file,
       ...variables,
     };
-    const script = `vault() { '${this.vault.command.join("' '")}' "$@"; }\n${lines}`;
+    const script = `vault() { command '${this.vault.command.join("' '")}' "$@"; }\n${lines}`;
     return typeCommands(script, environment, typed).catch(({ message }: Error) => {
       throw new Error(`The runbook, in ${this.environment.name}: ${message}`);
     });
