@@ -1,5 +1,5 @@
 // Repeats all failures, because people see the end of a long log. Then counts all tests, checks and drills.
-// Arguments: exit codes of `npm test`, `npm run e2e` and `npm run drills`.
+// Arguments: exit codes of `npm test`, `npm run e2e`, `npm run drills` and `npm run e2e package`.
 const { existsSync, readFileSync } = require('node:fs');
 
 const [unit, ...runs] = process.argv.slice(2).map(Number);
@@ -23,7 +23,7 @@ for (const { name, message, assertionResults } of tests.testResults) {
 // What fails without a failed test (types, a suite that does not load, a crash) counts as one.
 if (unit !== 0 && !tests.numFailedTests) count.failed++;
 
-for (const [index, name] of ['e2e', 'drills'].entries()) {
+for (const [index, name] of ['e2e', 'drills', 'package'].entries()) {
   const output = readFileSync(`.strongroom/${name}.txt`, 'utf8').trim();
   const last = output.split('\n').at(-1);
   for (const failure of output.split(/^FAILED /m).slice(1)) repeat(name, failure.replace(last, ''));
