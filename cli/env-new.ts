@@ -1,4 +1,3 @@
-import { checkStacks, findingText } from '../checks/guardrails/check';
 import type { Environment } from '../config/environment';
 import { type Answers, costCentreOf, newEnvironment } from '../config/new-environment';
 import { placeholdersIn } from '../config/placeholders';
@@ -6,7 +5,7 @@ import type { Project } from '../config/project';
 import { CONSEQUENCES } from '../config/schema/sharing';
 import { UserError } from '../constructs/user-error';
 import { loadProject } from '../synth/load-project';
-import { synthesize } from '../synth/synthesize';
+import { stacksWithoutFindings } from './draft';
 import { answersIn, completed } from './env-answers';
 import { writeEnvironment } from './env-files';
 import { refreshGeneratedFiles } from './generated-files';
@@ -30,8 +29,7 @@ export async function createEnvironment(
   const { input, environment } = newEnvironment(answers, before);
   if (!yes) await confirmSharing(environment);
   const project = { ...before, environments: [...before.environments, environment] };
-  const { findings } = checkStacks(synthesize({ project, environment: input.name }).stacks, project);
-  if (findings.length > 0) throw new UserError(findings.map(findingText).join('\n'));
+  stacksWithoutFindings(project, input.name);
 
   console.log(`Wrote ${writeEnvironment(input, project.root).join(' and ')}. The stacks have no findings.`);
   const generated = `Updated ${refreshGeneratedFiles(project).join(', ')}.`;
