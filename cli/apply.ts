@@ -11,11 +11,11 @@ import { missingSecrets, requireSecrets } from './ci/first-passwords';
 import { callerIn, hasAssumed } from './clients/aws';
 import { type Plan, terraformVersion } from './clients/terraform';
 import { reach } from './clients/vault-connection';
+import { confirmByTyping } from './confirm';
 import { counted, table } from './output';
 import { firstApply } from './own-vault';
 import { ApplyRecords } from './plan/apply-records';
 import { currentCommit, type PlanFiles, readPlans } from './plan/saved-plans';
-import { ask } from './prompt';
 import { refuseChanges } from './refused-changes';
 import { refusePlan } from './refused-plans';
 import { refuseUnprepared } from './resize/refuse-unprepared';
@@ -171,8 +171,9 @@ async function confirm({ name, account, region }: Environment, stacks: readonly 
   const rows = wavesAmong(stacks).flatMap((wave, index) => wave.map((stack) => [index + 1, stack.name]));
   console.error(table(['wave', 'stack'], rows));
   if (!process.stdin.isTTY) throw new UserError('Nothing was applied. To apply without a confirmation, add --yes.');
-  const answer = await ask(
-    `Apply ${counted(stacks.length, 'stack')} to account ${account} in ${region}? Type ${name}: `,
+  await confirmByTyping(
+    `Apply ${counted(stacks.length, 'stack')} to account ${account} in ${region}?`,
+    name,
+    'applied',
   );
-  if (answer !== name) throw new UserError('Nothing was applied, because you did not confirm.');
 }

@@ -6,6 +6,7 @@ import { CONSEQUENCES } from '../config/schema/sharing';
 import { UserError } from '../constructs/user-error';
 import { loadProject } from '../synth/load-project';
 import { noteUndeployed } from '../synth/undeployed';
+import { confirmByTyping } from './confirm';
 import { stacksWithoutFindings } from './draft';
 import { answersIn, completed } from './env-answers';
 import { podLogsNote, writeEnvironment } from './env-files';
@@ -76,6 +77,6 @@ async function confirmSharing({ name, sharesWith }: Environment): Promise<void> 
   if (shared.length === 0) return;
   const text = shared.join('\n');
   if (!process.stdin.isTTY) throw new UserError(`${text}\nUse others, or confirm it with --yes.`);
-  const answer = await ask(`${text}\nType ${name} to confirm: `);
-  if (answer !== name) throw new UserError('Nothing was written, because you did not confirm.');
+  console.error(text);
+  await confirmByTyping('Use them anyway?', name, 'written');
 }

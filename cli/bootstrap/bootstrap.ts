@@ -6,9 +6,9 @@ import { loadProject } from '../../synth/load-project';
 import { synthesizeOne } from '../../synth/synthesize';
 import { callerIn } from '../clients/aws';
 import { terraformVersion } from '../clients/terraform';
-import { colour, counted, table } from '../output';
+import { confirmByTyping } from '../confirm';
+import { counted, table } from '../output';
 import { checkBucket } from '../preflight/existing/bucket';
-import { ask } from '../prompt';
 import { refuseChanges } from '../refused-changes';
 import { Deployment } from './deployment';
 import { NamedRoles } from './named-roles';
@@ -71,6 +71,5 @@ async function refuseUnfitBucket(environment: Environment): Promise<void> {
 /** @throws UserError if the user does not confirm. */
 async function confirm({ name, account, region }: Environment): Promise<void> {
   if (!process.stdin.isTTY) throw new UserError('Nothing was changed. To apply without a confirmation, add --yes.');
-  const answer = await ask(colour.bold(`Apply this to account ${account} in ${region}? Type ${name} to confirm: `));
-  if (answer !== name) throw new UserError('Nothing was changed, because you did not confirm.');
+  await confirmByTyping(`Apply this to account ${account} in ${region}?`, name, 'changed');
 }

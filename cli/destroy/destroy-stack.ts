@@ -19,9 +19,9 @@ import { storedState } from '../bootstrap/state-store';
 import { callerIn, hasAssumed } from '../clients/aws';
 import { terraformVersion } from '../clients/terraform';
 import { connect } from '../clients/vault-connection';
-import { colour, counted, printable, table } from '../output';
+import { confirmByTyping } from '../confirm';
+import { counted, printable, table } from '../output';
 import { ApplyRecords } from '../plan/apply-records';
-import { ask } from '../prompt';
 import { runStacks } from '../run-stacks';
 import { refuseWhileUsed } from './stack-users';
 import { objectsOf, type StateObject } from './state-objects';
@@ -180,8 +180,5 @@ function announcement(part: string, objects: readonly StateObject[]): string {
 
 async function confirm({ account, region }: Environment, stack: string): Promise<void> {
   if (!process.stdin.isTTY) throw new UserError('Nothing was destroyed. Run this in a terminal, to confirm it.');
-  const answer = await ask(
-    colour.bold(`Destroy all this in account ${account}, ${region}? Type ${stack} to confirm: `),
-  );
-  if (answer !== stack) throw new UserError('Nothing was destroyed, because you did not confirm.');
+  await confirmByTyping(`Destroy all this in account ${account}, ${region}?`, stack, 'destroyed');
 }

@@ -10,7 +10,8 @@ import { Deployment } from '../bootstrap/deployment';
 import { storedState } from '../bootstrap/state-store';
 import { callerIn, hasAssumed } from '../clients/aws';
 import { terraformVersion } from '../clients/terraform';
-import { colour, table } from '../output';
+import { confirmByTyping } from '../confirm';
+import { table } from '../output';
 import { ask } from '../prompt';
 import { runStacks } from '../run-stacks';
 import { save } from '../snapshot/snapshot';
@@ -169,6 +170,5 @@ async function confirm(environment: Environment, deployed: readonly Deployed[]):
     ({ stack, addresses }) => stack.part === 'vault-server' && addresses.some((one) => !one.startsWith('aws_')),
   );
   if (hasVault && (await ask('Take a last snapshot of Vault first? Type yes or no: ')) !== 'no') await save(name, {});
-  const answer = await ask(colour.bold(`Destroy all this in account ${account}, ${region}? Type ${name} to confirm: `));
-  if (answer !== name) throw new UserError('Nothing was destroyed, because you did not confirm.');
+  await confirmByTyping(`Destroy all this in account ${account}, ${region}?`, name, 'destroyed');
 }

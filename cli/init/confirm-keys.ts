@@ -1,6 +1,6 @@
 import { UserError } from '../../constructs/user-error';
+import { confirmByTyping } from '../confirm';
 import { table } from '../output';
-import { ask } from '../prompt';
 import type { Holder } from './holder-keys';
 
 export function keyTable(holders: readonly Holder[]): string {
@@ -8,12 +8,11 @@ export function keyTable(holders: readonly Holder[]): string {
   return table(['holder', 'fingerprint', 'key of'], rows);
 }
 
-/** @param purpose Completes "type … to …". @throws UserError if the name of the environment is not typed. */
+/** @param purpose Completes "do you want to …". @throws UserError if the name of the environment is not typed. */
 export async function confirmKeys(name: string, threshold: number, purpose: string): Promise<void> {
   if (!process.stdin.isTTY) {
     throw new UserError('There is no terminal to confirm at. Compare the fingerprints first, and then add --yes.');
   }
   console.error(`${threshold} of these holders can generate a root token. Compare each fingerprint with its holder.`);
-  const answer = await ask(`If all are correct, type ${name} to ${purpose}: `);
-  if (answer !== name) throw new UserError('Not confirmed. Nothing was changed.');
+  await confirmByTyping(`Are all correct, and do you want to ${purpose}?`, name, 'changed');
 }

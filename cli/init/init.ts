@@ -82,7 +82,7 @@ export async function init(name: string, options: InitOptions): Promise<void> {
   if (options.dryRun) return showSteps(phase, holders, options.json);
   if (phase === 'new') {
     console.error(keyTable(holders));
-    if (!options.yes) await confirmKeys(name, recovery.threshold, 'initialize its Vault');
+    if (!options.yes) await confirmKeys(name, recovery.threshold, 'initialize Vault');
     if (options.startOver && record.read()) console.error(`The old record is now ${record.archive()}`);
     await emptyState();
     for (const { name: holder } of holders) await store.proveWritable(recoveryShareName(name, holder));

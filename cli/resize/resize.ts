@@ -6,9 +6,9 @@ import { synthesizeOne } from '../../synth/synthesize';
 import { type Kubectl, kubectlOf } from '../clients/kubectl';
 import type { VaultClient } from '../clients/vault';
 import { locate } from '../clients/vault-connection';
+import { confirmByTyping } from '../confirm';
 import { colour, counted } from '../output';
 import { requireOwnVault } from '../own-vault';
-import { ask } from '../prompt';
 import { VaultPod } from '../roll/pods';
 import { runSnapshotJob } from '../roll/roll';
 import { removeNodes } from './fewer-nodes';
@@ -99,7 +99,5 @@ async function requireOperator(leader: VaultClient): Promise<void> {
 
 async function confirm(name: string): Promise<void> {
   if (!process.stdin.isTTY) throw new UserError('Nothing was resized. To resize without a confirmation, add --yes.');
-  if ((await ask(`Type ${name} to confirm: `)) !== name) {
-    throw new UserError('Nothing was resized, because you did not confirm.');
-  }
+  await confirmByTyping('Resize Vault?', name, 'resized');
 }

@@ -1,11 +1,10 @@
-import { UserError } from '../../constructs/user-error';
 import { loadProject } from '../../synth/load-project';
 import { environmentNamed, synthesizeOne } from '../../synth/synthesize';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { connect } from '../clients/vault-connection';
+import { confirmByTyping } from '../confirm';
 import { counted, table } from '../output';
 import { requireOwnVault } from '../own-vault';
-import { ask } from '../prompt';
 import { openSnapshot } from './archive';
 import {
   age,
@@ -69,9 +68,7 @@ export async function restore(name: string, wanted: string, options: RestoreOpti
   const store = SnapshotStore.of(environment);
   const plan = await planRestore({ environment, vault, snapshot, store, fromOtherCluster });
   console.error(`${summaryOf(snapshot, plan.facts, plan.sealKey)}\n${warningFor(plan)}`);
-  if ((await ask('Type RESTORE to replace all data of Vault: ')) !== 'RESTORE') {
-    throw new UserError('Not confirmed. Nothing was changed.');
-  }
+  await confirmByTyping('Replace all data of Vault?', 'RESTORE', 'changed');
   const { savedAs, seconds } = await replace(plan, (line) => console.error(line));
   console.log(`Vault was available again after ${seconds.toFixed(1)} s. Its previous data is saved as ${savedAs}.`);
   const step = nextStep(plan);

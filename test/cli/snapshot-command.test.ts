@@ -61,8 +61,8 @@ test('verify describes the latest snapshot, and exits with 1 for a damaged one',
 
 test('restore warns about lost data, and changes nothing without the confirmation RESTORE', async () => {
   for (const [input, message] of [
-    ['yes\n', 'Nothing was changed.'],
-    ['restore\n', 'Nothing was changed.'],
+    ['yes\n', 'Nothing was changed, because you did not confirm.'],
+    ['restore\n', 'Nothing was changed, because you did not confirm.'],
     ['', 'The input ended'],
   ]) {
     const { status, stderr, stdout } = await snapshot('restore prod', input);
