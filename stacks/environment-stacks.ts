@@ -17,7 +17,7 @@ import { needsOfDeliveries } from './deliveries';
 import { extensionOf } from './extension';
 import { GitopsStack } from './gitops-stack';
 import { MonitoringStack } from './monitoring-stack';
-import { exposedMounts, foldersOf, mountsIn } from './mounts';
+import { exposedMounts, foldersInExistingVault, foldersOf, mountsIn } from './mounts';
 import { autoscaledGroups } from './names';
 import { platformNamespaces } from './namespaces';
 import { networkOf } from './network-stack';
@@ -89,13 +89,7 @@ export function addStacks(
   const { enforcement } = environment.admission;
   if (platform && enforcement !== 'off') new AdmissionStack(app, environment, enforcement).addDependency(platform);
   const mounts = mountsIn(ofTenants);
-  const kubernetesAuth = existing.vault && {
-    resource: app,
-    isAuthMethod: true,
-    path: existing.vault.kubernetesAuth,
-    isFlat: false,
-  };
-  const folders = foldersOf(kubernetesAuth ? [...mounts, kubernetesAuth] : mounts);
+  const folders = existing.vault ? foldersInExistingVault(mounts, existing.vault.kubernetesAuth) : foldersOf(mounts);
   const delivers = operators.includes(vaultSecretsOperator.namespace) && !existing.controllers?.vaultSecretsOperator;
   const vault = new VaultStack(app, environment, { delivers, folders });
   vault.addDependency(vaultServer ?? bootstrap);

@@ -1,5 +1,6 @@
 import { TerraformResource, Token } from 'cdktf';
 import type { IConstruct } from 'constructs';
+import { operatorCacheMount } from '../constructs/delivery/vault-secrets-operator';
 import { ExistingAuth } from '../constructs/vault/auth/existing-auth';
 import type { MountFolders } from '../policies/mounts';
 import { readsConfiguration, readsFieldNames, readsMetadata } from '../policies/reads-configuration';
@@ -44,7 +45,7 @@ export function mountsIn(constructs: readonly IConstruct[]): readonly Mount[] {
 }
 
 /** Engines and auth methods keep their folders apart: the engine `shop` can exist beside the auth method `shop/approle`. */
-export function foldersOf(mounts: readonly Mount[]): MountFolders {
+export function foldersOf(mounts: readonly Pick<Mount, 'isAuthMethod' | 'path'>[]): MountFolders {
   const folders = (ofAuthMethods: boolean) => {
     const all = mounts
       .filter(({ isAuthMethod }) => isAuthMethod === ofAuthMethods)
@@ -53,6 +54,16 @@ export function foldersOf(mounts: readonly Mount[]): MountFolders {
     return [...new Set(all)].sort();
   };
   return { engines: folders(false), authMethods: folders(true) };
+}
+
+/** Returns what the policies of CI and people cover in an existing Vault: its Kubernetes auth method too, but no engines of its owner. */
+export function foldersInExistingVault(mounts: readonly Mount[], kubernetesAuth: string): MountFolders {
+  const own = mounts.filter(({ isAuthMethod, isFlat, path }) => !isAuthMethod && !isFlat && !Token.isUnresolved(path));
+  return {
+    ...foldersOf([...mounts, { isAuthMethod: true, path: kubernetesAuth }]),
+    // The stack that has the policies also creates the operator's key, so they must cover it beforehand.
+    onlyEngines: [operatorCacheMount, ...own.map(({ path }) => path)],
+  };
 }
 
 /**

@@ -7,7 +7,7 @@ import { logFolder, type Terraform } from '../clients/terraform';
 import { wayOutOf } from '../clients/terraform-failure';
 import { runStacks } from '../run-stacks';
 import { ApplyRecords, type Inputs } from './apply-records';
-import { losesLookedUp, type PlannedStack, waitsFor } from './planned-stack';
+import { losesLookedUp, mendedBy, type PlannedStack, waitsFor } from './planned-stack';
 import { savePlans } from './saved-plans';
 
 interface Options {
@@ -100,10 +100,12 @@ async function planOne(
       return { plan };
     });
   } catch (error) {
-    if (/Unable to find remote state/.test(String((error as Error).cause))) return { waitsFor: stack.dependencies };
+    const output = String((error as Error).cause);
+    const first = mendedBy(stack, planned, output);
+    if (first.length > 0) return { waitsFor: first };
     // A review is published, so only the terminal gets Terraform's own words. Other errors can quote the plan.
     if (error instanceof UserError) onFailure(error);
     const problem = `Terraform cannot plan it. The reason is in ${logFolder}/${stack.name}.log.`;
-    return { problem: [problem, wayOutOf(String((error as Error).cause))].filter(Boolean).join(' ') };
+    return { problem: [problem, wayOutOf(output)].filter(Boolean).join(' ') };
   }
 }

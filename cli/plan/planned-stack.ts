@@ -1,5 +1,5 @@
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import type { Plan } from '../clients/terraform';
+import type { Plan, ResourceChange } from '../clients/terraform';
 import { lookedUp } from './looked-up';
 
 /** Outcome of planning a stack. */
@@ -32,12 +32,35 @@ export function waitsFor(stack: SynthesizedStack, planned: ReadonlyMap<string, P
 /** Names of the dependencies whose plans delete or replace an object that `stack` finds by name, such as an auth method. */
 export function losesLookedUp(stack: SynthesizedStack, planned: ReadonlyMap<string, PlannedStack>): readonly string[] {
   return stack.dependencies.filter((name) => {
-    const dependency = planned.get(name);
-    const changes = (dependency && 'plan' in dependency && dependency.plan.resource_changes) || [];
-    const deleted = changes.filter(({ change }) => change.actions.includes('delete'));
+    const deleted = changesOf(planned.get(name)).filter(({ change }) => change.actions.includes('delete'));
     const json = deleted.length > 0 ? JSON.stringify(stack.json) : '';
     return deleted.some(({ type, change }) => lookedUp(json, type, change.before));
   });
+}
+
+/**
+ * Names of the dependencies whose apply may remove the cause of a failed plan: a state that does not exist yet, or a mount that `stack`
+ * imports and the policy `ci-plan` does not cover yet.
+ *
+ * @param output Terraform's error.
+ */
+export function mendedBy(
+  stack: SynthesizedStack,
+  planned: ReadonlyMap<string, PlannedStack>,
+  output: string,
+): readonly string[] {
+  if (/Unable to find remote state/.test(output)) return stack.dependencies;
+  if (!stack.json['import'] || !/permission denied/.test(output) || /invalid token/.test(output)) return [];
+  return stack.dependencies.filter((name) =>
+    changesOf(planned.get(name)).some(
+      ({ type, change }) =>
+        type === 'vault_policy' && change.after?.['name'] === 'ci-plan' && change.actions.includes('update'),
+    ),
+  );
+}
+
+function changesOf(planned: PlannedStack | undefined): readonly ResourceChange[] {
+  return (planned && 'plan' in planned && planned.plan.resource_changes) || [];
 }
 
 /** Whether nothing of the stack exists yet. */

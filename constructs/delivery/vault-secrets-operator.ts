@@ -34,6 +34,9 @@ const connectionRef = (scope: Construct) => `${vaultOf(scope).home}/${connection
 /** Names in Vault of the operator's role, its engine and the key in it. */
 const cache = { role: 'vault-secrets-operator', mount: 'vault-secrets-operator', key: 'tokens' } as const;
 
+/** Path of the engine of {@link OperatorCache}. */
+export const operatorCacheMount: string = cache.mount;
+
 export interface VaultSecretsOperatorProps {
   readonly chart: LocatedChart;
 }

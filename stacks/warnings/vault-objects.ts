@@ -51,14 +51,15 @@ export function* missingObjects(constructs: readonly IConstruct[]): Iterable<War
   }
 }
 
-/** Finds mounts in folders that the policies of CI do not cover. Only `extend` can add them, after these policies exist. */
+/** Finds mounts that the policies of CI do not cover. Only `extend` can add them, after these policies exist. */
 export function* uncoveredMounts(constructs: readonly IConstruct[], covered: MountFolders): Iterable<Warning> {
   for (const mount of mountsIn(constructs)) {
     const kind = mount.isAuthMethod ? 'authMethods' : 'engines';
-    if (foldersOf([mount])[kind].every((folder) => covered[kind].includes(folder))) continue;
-    yield [
-      mount.resource,
-      `CI cannot configure '${mount.path}', because its policies cover only the folders of tenants. Move the mount into a tenant, or use a path without /.`,
-    ];
+    const refusal = `CI cannot configure '${mount.path}', because its policies cover only the`;
+    if (kind === 'engines' && covered.onlyEngines) {
+      if (!mount.isFlat && !covered.onlyEngines.includes(mount.path))
+        yield [mount.resource, `${refusal} engines of tenants. Move the mount into a tenant.`];
+    } else if (foldersOf([mount])[kind].some((folder) => !covered[kind].includes(folder)))
+      yield [mount.resource, `${refusal} folders of tenants. Move the mount into a tenant, or use a path without /.`];
   }
 }

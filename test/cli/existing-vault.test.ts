@@ -1,15 +1,19 @@
 // Real Terraform, Vault and its provider. Each test continues with the Vault of the one before.
+
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Construct } from 'constructs';
+import type { ResourceChange } from '../../cli/clients/terraform';
 import { reach } from '../../cli/clients/vault-connection';
 import { checks, runCheck } from '../../cli/doctor/doctor';
 import { findLogin } from '../../cli/init/login';
+import { mendedBy } from '../../cli/plan/planned-stack';
 import { existingVault } from '../../cli/preflight/checks/existing-vault';
 import { findWaiting, seedWaiting } from '../../cli/seed/seed';
 import { seedablesOf } from '../../cli/seed/seedables';
+import { adopt } from '../../constructs/vault/adopt';
 import { KvEngine } from '../../constructs/vault/engines/kv-engine';
 import { random } from '../../constructs/vault/engines/kv-field';
 import { Workload } from '../../constructs/vault/workload';
@@ -27,6 +31,14 @@ class Billing extends Construct {
     super(scope, 'billing');
     const secret = new KvEngine(this, 'kv', { path: 'billing' }).secret('api', { fields: { key: random(32) } });
     secret.grantRead(new Workload(this, 'billing-api', { namespace: 'billing', serviceAccount: 'api' }));
+  }
+}
+
+class Orders extends Construct {
+  constructor(scope: Construct) {
+    super(scope, 'orders');
+    new KvEngine(this, 'kv', { path: 'orders' });
+    adopt(this, ['sys/mounts/orders', 'orders/config']);
   }
 }
 
@@ -80,16 +92,18 @@ async function preflight() {
   return results.flatMap(({ verdict, found }) => (verdict === 'ok' ? [] : found));
 }
 
-async function run(command: 'plan' | 'apply', stack: SynthesizedStack, token: string) {
+function attempt(command: 'plan' | 'apply', stack: SynthesizedStack, token: string) {
   const cwd = join(folder, stack.name);
   mkdirSync(cwd, { recursive: true });
   writeFileSync(join(cwd, 'main.tf.json'), JSON.stringify({ ...stack.json, terraform: requirements }));
-  const { errors, changes } = await terraform(command, cwd, {
-    TF_VAR_vault_address: server!.root.address,
-    VAULT_TOKEN: token,
-  });
+  return terraform(command, cwd, { TF_VAR_vault_address: server!.root.address, VAULT_TOKEN: token });
+}
+
+async function run(command: 'plan' | 'apply', stack: SynthesizedStack, token: string) {
+  const { errors, changes } = await attempt(command, stack, token);
   expect(errors).toEqual([]);
-  answers[stateOf(stack)] = { body: readFileSync(join(cwd, 'terraform.tfstate'), 'utf8') };
+  if (command === 'apply')
+    answers[stateOf(stack)] = { body: readFileSync(join(folder, stack.name, 'terraform.tfstate'), 'utf8') };
   return changes;
 }
 
@@ -152,6 +166,43 @@ withVault(
     expect(await preflight()).toEqual([]);
   },
 );
+
+const tokenOf = async (policy: string) => (await put('auth/token/create', { policies: [policy] })).auth.client_token;
+
+withVault("CI has no access to the owner's secrets in KV 1, whatever their paths are", async () => {
+  await put('sys/mounts/legacy', { type: 'kv' });
+  const paths = ['config', 'config/db', 'keys/stripe', 'cert/www', 'metadata/a/b'].map((path) => `legacy/${path}`);
+  for (const policy of ['ci-plan', 'ci-apply']) {
+    const token = await tokenOf(policy);
+    const { data } = await put('sys/capabilities', { token, paths: [...paths, 'billing/config'] });
+    expect(paths.map((path) => `${path} ${data[path]}`)).toEqual(paths.map((path) => `${path} deny`));
+    expect(data['billing/config']).toContain('read');
+  }
+});
+
+withVault('a tenant that imports a mount is planned after the policy of CI covers it', async () => {
+  await put('sys/mounts/orders', { type: 'kv', options: { version: '2' } });
+  const next = synthesizeOnly(
+    { ...input, tenants: ['billing', 'orders'] },
+    { billing: Billing, orders: Orders },
+  ).stacks;
+  const [vault, orders] = ['vault', 'tenant-orders'].map((name) => next.find(({ part }) => part === name)!);
+  const token = await tokenOf('ci-plan');
+  const output = (await attempt('plan', orders!, token)).errors.map(({ message }) => message).join('\n');
+  const updating = (name: string) => {
+    const change = {
+      type: 'vault_policy',
+      change: { actions: ['update'], after: { name } },
+    } as unknown as ResourceChange;
+    return new Map([[vault!.name, { plan: { resource_changes: [change] } }]]);
+  };
+  expect(mendedBy(orders!, updating('ci-plan'), output)).toEqual([vault!.name]);
+  expect(mendedBy(orders!, updating('admin'), output)).toEqual([]);
+  expect(mendedBy(inside[1]!, updating('ci-plan'), output)).toEqual([]);
+
+  await run('apply', vault!, await tokenOf('ci-apply'));
+  expect(await run('plan', orders!, token)).not.toEqual([]);
+});
 
 test('clients use the namespace of the environment', () => {
   const atHcp = synthesizeOnly({ ...hosted, existing: { vault: { ...hosted.existing.vault, namespace: 'admin' } } });

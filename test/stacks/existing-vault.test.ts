@@ -1,10 +1,13 @@
+import { Mount } from '@cdktf/provider-vault/lib/mount';
 import { recordOf } from '../../checks/changes/record';
 import { refusalsSince } from '../../checks/changes/refusals';
 import { checkStacks } from '../../checks/guardrails/check';
 import type { EnvironmentInput } from '../../config/environment';
 import { customResources } from '../../synth/custom-resources';
+import { synthesize } from '../../synth/synthesize';
 import { blocks } from '../../synth/terraform-json';
 import { allControllers, guest, hosted, privateCa, synthesizeOnly } from '../existing-platform';
+import { smallProject } from '../small-project';
 
 type Synthesis = ReturnType<typeof synthesizeOnly>;
 
@@ -108,6 +111,20 @@ test('a private CA is published to the clients, whose network policies lead to t
     to: [{ ip_block: { cidr: '10.9.0.0/24' } }],
     ports: [{ port: '8200', protocol: 'TCP' }],
   });
+});
+
+test('an engine outside tenants gets a warning, because the policies of CI name each engine', () => {
+  const project = smallProject({
+    environments: [hosted],
+    extend: ({ addStack }) => {
+      const stack = addStack('extra', { providers: ['vault'] });
+      new Mount(stack, 'db', { path: 'db', type: 'database' });
+      new Mount(stack, 'flat', { path: 'flat', type: 'kv' });
+    },
+  });
+  expect(synthesize({ project }).warnings).toMatchObject([
+    { path: 'hosted-extra/db', message: expect.stringContaining('cover only the engines of tenants') },
+  ]);
 });
 
 test('a delivery needs a cluster', () => {
