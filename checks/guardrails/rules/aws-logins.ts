@@ -2,8 +2,8 @@ import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthe
 import { texts } from '../../../synth/terraform-json';
 import type { Guardrail } from '../guardrail';
 
-/** Roles that CI can change begin like this. It cannot change its own roles, which end with `-ci-plan` and `-ci-apply`. */
-const changeable = /:role\/(strongroom-(?![a-z\d]+-ci-(?:plan|apply)$).*)$/;
+/** Roles that CI can change begin like this. */
+const changeable = /:role\/(strongroom-.*)$/;
 
 export const awsLogins: Guardrail = {
   id: 'SR-VAULT-07',
@@ -26,6 +26,12 @@ function foreignRoles(
   const own = stack.resources('aws_iam_role').map(({ config }) => config['name']);
   return texts(at.config['bound_iam_principal_arns']).flatMap((arn) => {
     const role = changeable.exec(arn)?.[1];
-    return role && !own.includes(role) ? [[at, role] as const] : [];
+    return role && !own.includes(role) && !isOfCi(stack, role) ? [[at, role] as const] : [];
   });
+}
+
+/** CI cannot change its own roles. With a hyphen, the name of another environment could begin like this one, whose CI can create such a role. */
+function isOfCi({ environment }: SynthesizedStack, role: string): boolean {
+  const name = /^strongroom-([a-z\d-]+)-ci-(?:plan|save|apply)$/.exec(role)?.[1];
+  return name !== undefined && (name === environment.name || !name.includes('-'));
 }

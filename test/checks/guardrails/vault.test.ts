@@ -5,7 +5,9 @@ import { noKubernetesManifest } from '../../../checks/guardrails/rules/no-kubern
 import { pinnedVersions } from '../../../checks/guardrails/rules/pinned-versions';
 import { tlsVerified } from '../../../checks/guardrails/rules/tls-verified';
 import { vaultTls } from '../../../checks/guardrails/rules/vault-tls';
+import { synthesize } from '../../../synth/synthesize';
 import type { Block } from '../../../synth/terraform-json';
+import { smallProject, trial } from '../../small-project';
 import { findings, resource, stackOf } from './findings';
 
 const release = (config: Block) => resource('helm_release', { chart: 'vault', version: '0.34.1', ...config });
@@ -171,12 +173,26 @@ describe('an AWS login accepts an IAM role', () => {
     expect(login(role)).toEqual([]);
   });
 
-  test.each(['strongroom-prod-orders', 'strongroom-prod-x/orders', 'strongroom-prod-ci-apply-2', 'strongroom-dr-shop'])(
-    'but not %s, which CI can take over',
-    (role) => {
-      expect(login(role)).toEqual(['vault_aws_auth_backend_role.it']);
-    },
-  );
+  test.each(['trial', 'trial-eu'])('of the runners of %s, with the names that docs/pipelines.md gives them', (name) => {
+    const arn = (job: string) => `arn:aws:iam::${trial.account}:role/strongroom-${name}-ci-${job}`;
+    const logins = { oidc: {}, roleArns: { 'ci-plan': [arn('plan'), arn('save')], 'ci-apply': [arn('apply')] } };
+    const project = smallProject({
+      environments: [{ ...trial, name, logins }],
+    });
+    const vault = synthesize({ project }).stacks.find(({ part }) => part === 'vault')!;
+    expect(JSON.stringify(vault.resources('vault_aws_auth_backend_role'))).toContain(arn('save'));
+    expect(awsLogins.check(vault).map(({ fix }) => fix)).toEqual([]);
+  });
+
+  test.each([
+    'strongroom-prod-orders',
+    'strongroom-prod-x/orders',
+    'strongroom-prod-ci-apply-2',
+    'strongroom-prod-x-ci-apply',
+    'strongroom-dr-shop',
+  ])('but not %s, which CI can take over', (role) => {
+    expect(login(role)).toEqual(['vault_aws_auth_backend_role.it']);
+  });
 });
 
 test('a proof of identity for the Vault of one environment is useless in another', () => {
