@@ -12,7 +12,8 @@ export function isHarmlessEndpoint(path: string): boolean {
 
 export const genericEndpoints: Guardrail = {
   id: 'SR-VAULT-10',
-  title: 'Generic endpoints write no policies, logins or roles',
+  title:
+    'Generic endpoints only write metadata of secrets, settings of quotas and headers of the UI, or rotate root passwords',
   why: 'Reviews and other guardrails cannot tell what a generic endpoint does. It could grant any access unnoticed.',
   check: (stack) =>
     stack

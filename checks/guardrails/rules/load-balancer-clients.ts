@@ -5,7 +5,7 @@ import { platformReleases } from './platform-charts';
 
 export const loadBalancerClients: Guardrail = {
   id: 'SR-K8S-03',
-  title: 'Load balancers are internal, and name the networks of their clients',
+  title: 'Services of the type LoadBalancer are internal, and name the networks of their clients',
   why: 'By default, a load balancer accepts every address. Network policies see its address instead of the client, so they stop nobody.',
   check: (stack) => [
     ...stack

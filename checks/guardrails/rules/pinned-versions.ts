@@ -5,7 +5,7 @@ import { helmValues, settings } from './helm-values';
 
 export const pinnedVersions: Guardrail = {
   id: 'SR-PIN-01',
-  title: 'Charts and images have one exact version',
+  title: 'Charts have one exact version, and images have a digest or a tag other than latest',
   why: 'Otherwise, an apply can deploy a version that nobody reviewed.',
   sameAs: ['CKV_K8S_14'],
   check: (stack) => [

@@ -16,7 +16,7 @@ import { throwAwayPasswords } from './throw-away-passwords';
 
 export const secretsInState: Guardrail = {
   id: 'SR-SECRET-01',
-  title: 'The program writes no secret into a state or a plan',
+  title: 'The program writes no secret into a state or a plan, except the first password of Redis',
   why: 'Terraform stores both in clear text, and everyone who can plan can read them.',
   check: (stack) => {
     const thrownAway = throwAwayPasswords(stack);

@@ -19,7 +19,7 @@ const systemPath = /path "(sys\/|[^"/]*[+*])/;
 
 export const tenantLeases: Guardrail = {
   id: 'SR-VAULT-09',
-  title: 'Policies of tenants give access to their own leases only',
+  title: 'Policies of tenants cannot revoke or list the leases of others',
   why: 'Revoking a lease deletes a database user or logs out a client. One tenant could stop the applications of all others.',
   check: (stack) => {
     if (!stack.part.startsWith('tenant-')) return [];

@@ -5,7 +5,7 @@ const destructive = ['kms:ScheduleKeyDeletion', 'kms:DisableKey'];
 
 export const unsealKeyDeletion: Guardrail = {
   id: 'SR-SEAL-02',
-  title: 'The policy of an unseal key denies its deletion, and KMS waits 30 days before it deletes the key',
+  title: 'The policy of an unseal key denies its deletion, and a deletion by Terraform waits 30 days',
   why: 'prevent_destroy stops Terraform only, not an administrator in the AWS console.',
   check: (stack) =>
     ['aws_kms_key', 'aws_kms_replica_key']
