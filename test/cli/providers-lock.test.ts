@@ -119,3 +119,20 @@ test('a program that does not exist is refused by the name of its variable', asy
   process.env['TERRAFORM_BINARY_NAME'] = 'tofu-9';
   await expect(terraformVersion()).rejects.toThrow(/^TERRAFORM_BINARY_NAME: 'tofu-9' is not a program.*opentofu\.org/);
 });
+
+test('the manual names the oldest version that commands accept', async () => {
+  const git = spawnSync('git', ['grep', '-ohE', '(Terraform|OpenTofu) [0-9.]+ or newer', '--', 'README.md', 'docs'], {
+    cwd: join(__dirname, '../..'),
+    encoding: 'utf8',
+  });
+  const [oldest = '', ...others] = new Set(git.stdout.match(/\d+\.\d+/g));
+  expect(others).toEqual([]);
+  const withVersion = (version: string) => {
+    writeFileSync(version, `#!/bin/sh\necho Terraform v${version}\n`, { mode: 0o755 });
+    process.env['TERRAFORM_BINARY_NAME'] = `./${version}`;
+    return terraformVersion();
+  };
+  const before = oldest.replace(/\d+$/, (minor) => String(Number(minor) - 1));
+  await expect(withVersion(`${oldest}.0`)).resolves.toBe(`${oldest}.0`);
+  await expect(withVersion(`${before}.9`)).rejects.toThrow(`is too old. Install ${oldest} or newer`);
+});
