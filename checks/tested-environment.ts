@@ -33,7 +33,7 @@ export interface TestedFinding {
  */
 export class TestedEnvironment {
   /**
-   * Findings of Strongroom's guardrails and of the project's own.
+   * Findings of Strongroom's guardrails and of the project's own that no waiver covers. Each has `rule`, `path` and `fix`.
    *
    * @example
    * expect(prod.findings).toEqual([]);
@@ -43,7 +43,10 @@ export class TestedEnvironment {
   private readonly principals: readonly AccessPrincipal[];
   private readonly report: AccessReport;
 
-  /** @throws UserError if the project has a mistake, or no environment of this name. */
+  /**
+   * @param name Name of the environment.
+   * @throws UserError if the project has a mistake, or no environment of this name.
+   */
   constructor(
     config: ProjectConfig,
     readonly name: string,
@@ -77,7 +80,8 @@ export class TestedEnvironment {
    * Returns whether the policies of a principal allow an operation. A rule that limits parameters or requires wrapping counts as allowing.
    *
    * @param principal Its name in docs/access, for example `shop-checkout` or `group operator`.
-   * @param operation For a write: `create` if the path does not exist yet, else `update`.
+   * @param operation `read`, `list`, `create`, `update`, `patch`, `delete`, or another one of `strongroom acl can`. For a write:
+   * `create` if the path does not exist yet, else `update`.
    * @param path API path, without `/v1/`.
    * @example
    * expect(prod.can('shop-checkout', 'update', 'shop/kv/data/stripe')).toBe(false);
@@ -100,7 +104,7 @@ export class TestedEnvironment {
   }
 
   /**
-   * Returns a stack as Terraform reads it. CDKTF's matchers take `JSON.stringify(stack.json)`.
+   * Returns a stack as Terraform reads it: the `CheckedStack` that guardrails get. CDKTF's matchers take `JSON.stringify(stack.json)`.
    *
    * @param part Name without the environment, for example `network` or `tenant-shop`.
    * @example

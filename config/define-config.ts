@@ -9,19 +9,23 @@ import type { Waiver } from './waiver';
 
 /** Everything that a project says. It is the default export of strongroom.config.ts. */
 export interface ProjectConfig {
-  /** What all environments share. */
+  /** Settings that all environments share. */
   readonly organization: OrganizationInput;
-  /** In the order in which pipelines apply them. */
+  /** All environments, in the order in which pipelines apply them. Pipelines leave out the disposable ones. */
   readonly environments: readonly EnvironmentInput[];
-  /** Tenants by the name in their stacks, `<environment>-tenant-<name>`. Each environment chooses its own. @default - none */
+  /**
+   * Classes of the tenants, by name: `{ billing: Billing }`. An environment that lists a name gets the stack `<environment>-tenant-<name>`.
+   *
+   * @default - none
+   */
   readonly tenants?: Readonly<Record<string, Tenant>>;
   /** Accepted exceptions from guardrails, Checkov's checks and the scan of images. @default - none */
   readonly waivers?: readonly Waiver[];
-  /** Rules that are checked in addition to Strongroom's. @default - none */
+  /** Your own guardrails. They are checked in addition to Strongroom's. @default - none */
   readonly guardrails?: readonly Guardrail[];
   /** Versions for all environments. `versions` of an environment takes precedence. @default - the tested ones */
   readonly versions?: VersionOverrides;
-  /** Systems for which `strongroom check --write` writes pipelines. @default ['github'] */
+  /** CI systems for which `strongroom check --write` writes pipelines. With `[]`, it writes none. @default ['github'] */
   readonly pipelines?: readonly ('github' | 'gitlab')[];
   /** Adds resources and stacks. It is called once for each environment, and guardrails check what it adds. @default - none */
   readonly extend?: (stacks: EnvironmentStacks) => void;

@@ -4,6 +4,7 @@ import type { Environment } from './environment';
 
 /** The stacks of one environment, as `extend` in strongroom.config.ts gets them. */
 export interface EnvironmentStacks {
+  /** The environment, with all defaults filled in. */
   readonly environment: Environment;
   /** ID of the VPC. It is a token, and makes a stack that uses it depend on `network`. @throws UserError without a cluster */
   readonly vpcId: string;

@@ -14,21 +14,28 @@ export interface SynthesizedElement {
 
 /** A stack as a guardrail sees it. It is parsed from Terraform JSON, so it includes overrides. */
 export interface CheckedStack {
-  /** For example `prod-network`. */
+  /** Full name of the stack, for example `prod-network`. */
   readonly name: string;
   /** Name without the environment: `network`, `vault`, `tenant-billing`. */
   readonly part: string;
+  /** The environment that has the stack. */
   readonly environment: {
+    /** Name of the environment. */
     readonly name: string;
+    /** ID of its AWS account. */
     readonly account: string;
+    /** Whether it has `disposable: true`. */
     readonly disposable: boolean;
+    /** Whether it has `production: true`. */
     readonly production: boolean;
   };
   /** Content of its `cdk.tf.json`. */
   readonly json: Readonly<Record<string, unknown>>;
-  /** @param type For example `aws_kms_key`. */
+  /** Returns the resources of a type, for example `aws_kms_key`. */
   resources(type: string): readonly SynthesizedElement[];
+  /** Returns the data sources of a type. */
   data(type: string): readonly SynthesizedElement[];
+  /** Returns the resources of all types. */
   allResources(): readonly SynthesizedElement[];
 }
 
@@ -51,7 +58,7 @@ export interface Finding<Stack = CheckedStack> {
  * };
  */
 export interface Guardrail<Stack = CheckedStack> {
-  /** Identifies the rule in waivers and reports. Never change it. */
+  /** ID for waivers and reports, such as `ACME-01`. Your own cannot begin with `SR-` or `CKV`. Never change it. */
   readonly id: string;
   /** What is true of every stack that follows the rule. */
   readonly title: string;
@@ -61,6 +68,10 @@ export interface Guardrail<Stack = CheckedStack> {
   readonly sameAs?: readonly string[];
   /** Whether the rule skips disposable environments, which have no data to lose. @default false */
   readonly skipsDisposable?: boolean;
-  /** @param all Stacks of all environments, for rules that compare environments. @default - none */
+  /**
+   * Returns a `{ at, fix }` for each place that breaks the rule. `at` is an element or the stack, and `fix` says what to do.
+   *
+   * @param all Stacks of all environments, for rules that compare environments.
+   */
   check(stack: Stack, all?: readonly Stack[]): readonly Finding<Stack>[];
 }

@@ -3,8 +3,9 @@ import type { Stage } from '../constructs/vault/stage';
 
 /** Address of a database server, as its certificate names it. */
 export interface DatabaseAddress {
+  /** Name of the server, as in its certificate. */
   readonly host: string;
-  /** @default - the usual port of its kind */
+  /** TCP port of the server. @default - the usual port of the database */
   readonly port?: number;
   /** PEM of the CA that signed its certificate. @default - the CAs that Vault's image trusts */
   readonly ca?: string;
@@ -14,25 +15,44 @@ export interface DatabaseAddress {
 export interface TenantProps {
   /** Name of the environment. */
   readonly environment: string;
+  /** Whether the environment has `production: true`. */
   readonly production: boolean;
   /** Stages of applications that have their secrets in this environment's Vault. */
   readonly stages: readonly Stage[];
   /** AWS account with the IAM roles of workloads. */
   readonly account: string;
-  /** Begin the names of IAM roles with this: CI can create no others. It is also the name of a cluster that the environment creates. */
+  /**
+   * `strongroom-<environment>`. Begin the names of IAM roles with it, because CI can create no others. A cluster that the environment creates has
+   * this name.
+   */
   readonly cluster: string;
   /** Name of the EKS cluster, also of an existing one. @default - `cluster` */
   readonly clusterName?: string;
+  /** AWS region of the environment. */
   readonly region: string;
-  /** Addresses of databases, by connection. A tenant has a default for those that are missing, or does without them. */
+  /** `databases` of the environment. It can lack the name that a tenant looks up. */
   readonly databases: Readonly<Record<string, DatabaseAddress>>;
   /** Issuers of the tokens of CI jobs. */
-  readonly issuers: { readonly github: string; readonly gitlab: string };
-  /** URL of the Git repository that Argo CD reads. @default - there is no Argo CD */
+  readonly issuers: {
+    /** `discoveryUrl` of a `JwtAuth` for GitHub Actions. */
+    readonly github: string;
+    /** `discoveryUrl` of a `JwtAuth` for GitLab CI. */
+    readonly gitlab: string;
+  };
+  /** URL of the Git repository that Argo CD reads. @default - none: the environment has no `gitops` */
   readonly repository?: string;
-  /** Namespaces with `applications: true`, and the image of the Vault Agent. @default - none */
-  readonly applications?: { readonly namespaces: readonly string[]; readonly agentImage: string };
-  /** Keys of the Secret `alert-receivers`. @default - none */
+  /** What a tenant needs to run its applications. @default - none */
+  readonly applications?: {
+    /** Namespaces of the environment with `applications: true`. */
+    readonly namespaces: readonly string[];
+    /** Image of Vault, for `agentImage` of a `Deployment`. */
+    readonly agentImage: string;
+  };
+  /**
+   * Keys that the Secret `alert-receivers` needs for `monitoring.routes`, such as `slack-platform-alerts`.
+   *
+   * @default - none: the environment has no Prometheus of its own
+   */
   readonly alertReceivers?: readonly string[];
 }
 

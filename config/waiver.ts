@@ -11,6 +11,6 @@ export interface Waiver {
   readonly reason: string;
   /** Team or person who is responsible for the exception. */
   readonly owner: string;
-  /** Last day, for example `2027-06-30`. */
+  /** Last valid day, for example `2027-06-30`. After it, the synthesis fails. For a vulnerability, only the scan of images fails. */
   readonly expires: string;
 }

@@ -8,7 +8,7 @@ export function addDeployCommands(program: Command): void {
   command(
     program,
     'preflight',
-    'check what an environment needs before its first apply, and show how to get it; exit with 1 if something is missing',
+    'check what an environment needs before its first apply, and show how to get it; exit with 1 if something is missing or cannot be checked',
     'preflight dev',
   )
     .summary('check what an environment needs before its first apply')
@@ -30,13 +30,30 @@ export function addDeployCommands(program: Command): void {
     .option(...json)
     .action(async (name, options) => (await import('../bootstrap/bootstrap')).bootstrap(name, options));
 
-  command(program, 'apply', 'apply the stacks of an environment, in the order of their dependencies', 'apply dev')
+  command(
+    program,
+    'apply',
+    'apply the stacks of an environment, in the order of their dependencies. The stacks inside Vault need VAULT_TOKEN',
+    'apply dev',
+  )
     .summary('apply the stacks of an environment')
     .argument(...environment)
-    .argument('[stack...]', 'only these stacks, such as network or tenant-shop')
-    .option('--saved', 'apply the plans that plan --save has saved, and nothing else')
-    .option('--digest <digest>', 'with --saved: apply only the plans of the review that names this digest')
-    .option('--approve <path...>', 'allow to delete or replace this resource, which holds data')
+    .argument(
+      '[stack...]',
+      'only these stacks, such as network or tenant-shop (default: all but bootstrap; without VAULT_TOKEN, only those outside Vault)',
+    )
+    .option(
+      '--saved',
+      'apply the plans that plan --save has saved, and nothing else; exit with 2 if a stack still needs a plan',
+    )
+    .option(
+      '--digest <digest>',
+      'with --saved: apply only the plans that were reviewed. Their review shows the digest (default: the plans that were saved last)',
+    )
+    .option(
+      '--approve <path...>',
+      'allow the apply to delete or replace a resource that holds data. The refusal names the path',
+    )
     .option('--yes', 'do not ask for confirmation')
     .action(async (name, stacks, options) => (await import('../apply')).apply(name, stacks, options));
 
@@ -51,7 +68,7 @@ export function addDeployCommands(program: Command): void {
     .option(...keys)
     .option(
       '--record <file>',
-      'record of the ceremony (default: .strongroom/ceremony/<environment>.json)',
+      'file for the record of the ceremony, from which an interrupted one continues (default: .strongroom/ceremony/<environment>.json)',
       values.newOrExistingFile,
     )
     .option('--yes', 'do not ask for confirmation. Compare the fingerprints of the holders first')
@@ -64,7 +81,7 @@ export function addDeployCommands(program: Command): void {
   command(
     program,
     'seed',
-    'write the first values of all secrets and fields that have none: random ones, and those that you are asked for',
+    'write the first values of all secrets and fields that have none. It generates random values, and asks for the others; exit with 1 if a secret cannot be written',
     'seed dev --dry-run',
   )
     .summary('write the first values of secrets, or replace one')
@@ -74,9 +91,15 @@ export function addDeployCommands(program: Command): void {
       '--from <file>',
       'read values from JSON or YAML: {"<mount>/<path>": {"<field>": "<value>"}}. With one --secret, also from .env',
     )
-    .option('--from-stdin', 'read the same from standard input')
-    .option('--value-file <field=file...>', 'read the value of a field of one --secret from a file')
-    .option('--replace [field...]', 'replace fields of one --secret that has values (default: those that you give)')
+    .option('--from-stdin', 'read values from standard input, as with --from')
+    .option(
+      '--value-file <field=file...>',
+      'with one --secret: read the value of a field from a file, such as key=tls.key',
+    )
+    .option(
+      '--replace [field...]',
+      'with one --secret: replace the values of these fields, and keep the others (default: the fields that you give values for)',
+    )
     .option(...dryRun)
     .option(...json)
     .action(async (name, options) => (await import('../seed/seed')).seed(name, options));
@@ -105,12 +128,17 @@ function addPipelineCommands(program: Command): void {
   command(
     ci,
     'login',
-    'run a command with the credentials of a CI job for AWS and Vault, without storing them',
+    'run a command with the credentials of a CI job for AWS and Vault, without storing them; exit with the code of the command',
     'ci login dev plan -- strongroom plan dev',
   )
     .argument(...environment)
-    .addArgument(new Argument('<job>', 'what the job does').choices(['plan', 'save', 'apply']))
-    .argument('[command...]', 'command to run, after --')
+    .addArgument(
+      new Argument(
+        '<job>',
+        'kind of job: plan reviews a pull request, save saves the plans of main, apply applies them',
+      ).choices(['plan', 'save', 'apply']),
+    )
+    .argument('[command...]', 'command to run, after --. It is required')
     .action(async (name, job, command) => (await import('../ci/login')).login(name, job, command));
   const reviews = [
     '<folder>',
@@ -121,19 +149,24 @@ function addPipelineCommands(program: Command): void {
     .argument(...reviews)
     .option(
       '--changed',
-      'print the environments up to the last changed one, and the digests of their saved plans instead, as JSON',
+      'print JSON instead: the environments to apply, with the digests of their saved plans. The list ends at the last changed one, or before an incomplete review',
     )
     .action(async (folder, options) => (await import('../ci/report')).printSummary(folder, options));
   command(ci, 'comment', 'write the merged reviews into one comment on the pull request', 'ci comment reviews')
     .argument(...reviews)
     .action(async (folder) => (await import('../ci/report')).commentOnPullRequest(folder));
-  command(ci, 'issue', 'keep one issue open while an environment has changes', 'ci issue reviews')
+  command(
+    ci,
+    'issue',
+    'keep one issue open in the repository while an environment differs from the program, or cannot be planned',
+    'ci issue reviews',
+  )
     .argument(...reviews)
     .action(async (folder) => (await import('../ci/report')).reportDrift(folder));
   command(
     ci,
     'vulnerabilities',
-    'scan all images that npm start has written, and keep one issue open while they have findings',
+    'scan all images of the stacks that synth has written, and keep one issue open while one has findings, or cannot be scanned',
     'ci vulnerabilities',
   ).action(async () => (await import('../ci/vulnerabilities')).reportVulnerabilities());
 }

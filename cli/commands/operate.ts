@@ -8,7 +8,7 @@ export function addOperateCommands(program: Command): void {
   command(
     program,
     'doctor',
-    'check everything that an environment depends on, and say what to do; exit with 1 if a check fails',
+    'check everything that an environment depends on, and say what to do; exit with 1 if a check fails or cannot run',
     'doctor prod',
   )
     .summary('check the health of an environment')
@@ -20,7 +20,7 @@ export function addOperateCommands(program: Command): void {
   command(
     program,
     'verify',
-    'test admission rules, network policies, backups and Falco with short-lived pods; exit with 1 if a test fails',
+    'test admission rules, network policies, backups and Falco with short-lived pods; exit with 1 if a test fails or cannot run',
     'verify prod',
   )
     .summary('test the defences of a cluster with short-lived pods')
@@ -44,7 +44,7 @@ export function addOperateCommands(program: Command): void {
   command(
     program,
     'resize',
-    "remove Vault nodes and grow their volumes to the program's size, before that is applied. After more nodes are applied, complete their join",
+    'bring Vault to the size in the environment file. Run it before the apply to remove nodes or grow volumes, and after the apply to let new nodes join',
     'resize prod --dry-run',
   )
     .summary('change the number of nodes, or grow volumes')
@@ -68,7 +68,7 @@ export function addOperateCommands(program: Command): void {
   command(
     program,
     'rotate',
-    'write a new version of every overdue secret whose values can be generated; exit with 1 if one stays overdue',
+    'write a new version of every overdue secret whose values can be generated; exit with 1 if one stays overdue, or is incomplete or deleted',
     'rotate prod',
   )
     .summary('write new versions of overdue secrets')
@@ -100,7 +100,7 @@ function addSnapshotCommands(program: Command): void {
   command(
     snapshot,
     'verify',
-    'download a snapshot, verify its checksums, and that KMS can decrypt it',
+    'download a snapshot, verify its checksums, and check that KMS can decrypt it',
     'snapshot verify prod',
   )
     .argument(...environment)
@@ -108,12 +108,21 @@ function addSnapshotCommands(program: Command): void {
     .option(...from)
     .option(...json)
     .action(async (name, snapshot, options) => (await import('../snapshot/snapshot')).verify(name, snapshot, options));
-  command(snapshot, 'restore', 'replace all data of Vault with a snapshot', 'snapshot restore prod 20261122_010000')
+  command(
+    snapshot,
+    'restore',
+    'replace all data of Vault with a snapshot. It asks for confirmation, and first saves the current data',
+    'snapshot restore prod 20261122_010000',
+  )
     .argument(...environment)
     .argument(...name)
     .option(...from)
     .option('--from-other-cluster', 'allow a snapshot of another Vault cluster, such as a lost one')
-    .option('--canary <path>', 'secret to read after the restore, such as shop/data/canary', values.secretPath)
+    .option(
+      '--canary <path>',
+      'secret to read after the restore, such as shop/data/canary. The read uses VAULT_TOKEN_RESTORED if it is set',
+      values.secretPath,
+    )
     .action(async (name, snapshot, options) => (await import('../snapshot/snapshot')).restore(name, snapshot, options));
 }
 
@@ -122,7 +131,7 @@ function addRecoveryCommands(program: Command): void {
   command(
     recovery,
     'verify',
-    'check that a holder can decrypt their recovery share, without showing it',
+    'check that a holder can decrypt their recovery share, without showing it. Give exactly one of --key, --ciphertext and --share-from-stdin',
     'recovery verify dev --holder admin --key admin.asc',
   )
     .argument(...environment)
@@ -135,7 +144,7 @@ function addRecoveryCommands(program: Command): void {
   command(
     recovery,
     'rotate',
-    'replace all recovery shares, after a holder has left or has lost one; the old ones stay valid until the end',
+    'replace all recovery shares, after a holder has left or has lost one; the old shares stay valid until the rotation is complete',
     'recovery rotate dev',
   )
     .argument(...environment)
@@ -152,11 +161,11 @@ function addRootCommands(program: Command): void {
   command(
     root,
     'generate',
-    'collect recovery shares, run a command with a root token in VAULT_TOKEN, then revoke the token',
+    'collect recovery shares, run a command with a root token in VAULT_TOKEN, then revoke the token; exit with the code of the command',
     'root generate dev -- vault policy list',
   )
     .argument(...environment)
-    .argument('[command...]', 'command to run, after --')
+    .argument('[command...]', 'command to run, after --. It is required without --share')
     .option('--share <nonce>', 'give a share to the attempt with this nonce, which someone else started', values.nonce)
     .option('--holder <name>', 'with --share: log in to Vault with the IAM role of this holder', values.holder)
     .action(async (name, command, options) => (await import('../root/root')).generate(name, command, options));

@@ -1,28 +1,34 @@
 import type { Command } from 'commander';
-import { command } from '../command';
+import { command, size, threshold } from '../command';
 
 export function addNewCommand(program: Command): void {
   command(
     program,
     'new',
-    'write a project: one environment, one tenant, a test and the pipelines. In a terminal, it asks for what is not given; elsewhere it writes marked example values. It overwrites no file',
+    'write a project: one environment, one tenant, a test and the pipelines. In a terminal, it asks for the main options that are not given; elsewhere it uses the defaults, and marks example values with a comment. It overwrites no file',
     'new acme-platform --account 444455556666 --region eu-central-1',
   )
     .summary('write a new project')
     .argument('[folder]', 'folder of the project. It can have files already', '.')
     .option('--env <name>', 'name of the first environment (default: dev)')
-    .option('--account <id>', 'its AWS account ID')
-    .option('--region <region>', 'its AWS region (default: ap-southeast-1)')
-    .option('--repository <owner/name>', 'repository of the project at GitHub')
-    .option('--repository-id <id>', 'its ID, which `gh api repos/OWNER/NAME --jq .id` prints')
+    .option('--account <id>', 'AWS account ID of that environment (default: an example)')
+    .option('--region <region>', 'AWS region of that environment (default: ap-southeast-1)')
+    .option('--repository <owner/name>', 'repository of the project at GitHub (default: an example)')
+    .option(
+      '--repository-id <id>',
+      'ID of that repository, which `gh api repos/OWNER/NAME --jq .id` prints (default: an example)',
+    )
     .option('--sso <url>', 'URL of your identity provider (default: none, so people log in by IAM roles)')
-    .option('--holders <list>', 'holders of recovery shares, as ann=<OpenPGP fingerprint>,ben=<OpenPGP fingerprint>')
-    .option('--threshold <number>', 'number of holders who must act together (default: more than half of them)')
-    .option('--cost-centre <name>', 'value of the tag cost-centre')
+    .option(
+      '--holders <list>',
+      'holders of recovery shares, as ann=<OpenPGP fingerprint>,ben=<OpenPGP fingerprint> (default: five examples)',
+    )
+    .option(...threshold)
+    .option('--cost-centre <name>', 'value of the tag cost-centre (default: an example)')
     .option('--owner <team>', 'value of the tag owner (default: platform-team)')
-    .option('--size <size>', 'small, medium or production (default: small)')
-    .option('--cidr <range>', 'address range of the VPC (default: 10.0.0.0/16)')
-    .option('--recovery-region <region>', 'region for copies of the unseal key and of snapshots')
+    .option(...size)
+    .option('--cidr <range>', 'private address range of the VPC, /16 to /20 (default: 10.0.0.0/16)')
+    .option('--recovery-region <region>', 'region for copies of the unseal key and of snapshots (default: none)')
     .option('--alerts <channel>', 'Slack channel for alerts, or none (default: platform-alerts)')
     .option('--tenant <name>', 'name of the first tenant (default: demo)')
     .action(async (folder, options) => (await import('../new/new')).createProject(folder, options));
@@ -39,10 +45,10 @@ export function addTenantCommands(program: Command): void {
     .argument('<name>', 'name of the tenant and of its namespace: at most 24 lower-case letters, digits and hyphens')
     .option(
       '--env <name...>',
-      'environments that get it (default: the first that is neither disposable nor production)',
+      'environments that get it (default: the first that is neither disposable nor production, else the first)',
     )
     .option('--database [kind]', 'let Vault create its database users: postgres (the default) or mysql')
-    .option('--database-host <host>', 'host of that database (default: an example)')
+    .option('--database-host <host>', 'host of that database, if the tenant gets one environment (default: an example)')
     .action(async (name, options) => (await import('../tenant-new/tenant-new')).createTenant(name, options));
 }
 
@@ -69,7 +75,10 @@ export function addProviderCommands(program: Command): void {
     'providers lock --platform linux_amd64 darwin_arm64',
   )
     .summary('write the checksums of the providers')
-    .option('--platform <name...>', 'platforms of your machines and of CI (default: Linux and macOS, amd64 and arm64)')
+    .option(
+      '--platform <name...>',
+      'platforms of your machines and of CI, such as linux_amd64 (default: Linux and macOS, amd64 and arm64)',
+    )
     .option(
       '--mirror <source>',
       'folder or https URL of a mirror (default: STRONGROOM_PROVIDER_MIRROR, else the registry)',
@@ -81,11 +90,11 @@ export function addUpdateCommand(program: Command): void {
   command(
     program,
     'update',
-    'replace the Strongroom in vendor/, install it, and run its check --write. After a failure, the project is as it was',
+    'put another version of Strongroom into vendor/, install it, and run its check --write. If a step fails, the old version is restored',
     'update ../strongroom',
   )
     .summary('take another version of Strongroom')
-    .argument('<source>', 'a tarball from npm pack, the folder of a clone, or a Git URL')
+    .argument('<source>', 'the new version: a tarball from npm pack, the folder of a clone, or a Git URL')
     .option('--keep', 'keep the new version even if its check fails')
     .action(async (source, options) => (await import('../update')).update(source, options));
 }

@@ -7,7 +7,12 @@ import * as values from '../option-values';
 /** Commands that show what a project says and would change. They change nothing in AWS or Vault. */
 export function addReviewCommands(program: Command): void {
   program.commandsGroup('Review:');
-  command(program, 'synth', 'check the stacks of all environments, and write their Terraform JSON', 'synth --env prod')
+  command(
+    program,
+    'synth',
+    'check the stacks of all environments, and write their Terraform JSON; write nothing and exit with 2 for a finding of a guardrail',
+    'synth --env prod',
+  )
     .summary('check all environments, and write their Terraform JSON')
     .option('--env <name>', 'report only this environment, with its details')
     .option('--details', 'show every stack, warning and waiver')
@@ -17,24 +22,30 @@ export function addReviewCommands(program: Command): void {
   command(
     program,
     'check',
-    'check types, guardrails, generated files and the addresses of data; exit with 2 for a finding of a guardrail, else with 1 if a check fails',
+    'check types, guardrails and generated files, and refuse changes that would lose data or that an apply cannot make; exit with 2 for a finding of a guardrail, else with 1 if a check fails',
     'check --write',
   )
     .summary('check what a commit must pass, and update the generated files')
     .option('--write', 'update the generated files, if all other checks pass')
-    .option('--approve <path...>', 'with --write: confirm that you have done the steps of this refused change')
+    .option(
+      '--approve <path...>',
+      'with --write: accept a refused change, after you have done its steps. The refusal names the path',
+    )
     .option(...json)
     .action(async (options) => (await import('../check/check')).check(options));
 
   command(
     program,
     'plan',
-    'show what an apply would change: who gains access, what is deleted, then the rest; exit with 2 if there are changes',
+    'show what an apply would change: who gains access, what is deleted, then the rest. Without credentials for AWS, compare with the default branch. Exit with 1 if the review is incomplete, else with 2 if there are changes',
     'plan dev',
   )
     .summary('show what an apply would change')
-    .argument('[name...]', 'environments and stacks, such as dev network (default: all that are not disposable)')
-    .option('--base <branch>', 'compare the program with a branch or commit, without credentials')
+    .argument(
+      '[name...]',
+      'environments and stacks, such as dev, dev network or dev-network (default: all environments that are not disposable)',
+    )
+    .option('--base <branch>', 'compare with a branch or commit instead of what is deployed. It needs no credentials')
     .option(
       '--since <branch>',
       'also show removed stacks, and changes of the stack bootstrap, since a branch or commit',
@@ -70,7 +81,7 @@ export function addReviewCommands(program: Command): void {
   command(
     program,
     'scan',
-    'scan what npm start has written; exit with 1 if there are findings, else with 3 if a scan could not run',
+    'scan the stacks that synth has written, their images, and the scripts and workflows of the project; exit with 1 if there are findings, else with 3 if a scan could not run',
     'scan checkov shellcheck',
   )
     .summary('run Checkov, Trivy and other scanners')
@@ -78,7 +89,10 @@ export function addReviewCommands(program: Command): void {
       '[scan...]',
       'terraform, trivy, checkov, kubeconform, gator, pods, images, shellcheck or workflows (default: all of them)',
     )
-    .option('--since <branch>', 'of the images, scan only those that were added since a branch or commit')
+    .option(
+      '--since <branch>',
+      'scan only the images that were added since a branch or commit. The other scans stay complete',
+    )
     .action(async (names, options) => (await import('../scan/scan')).scan(names, options));
 
   addAclCommands(program);
@@ -91,11 +105,11 @@ function addAclCommands(program: Command): void {
   const can = command(
     acl,
     'can',
-    'test whether a token with these policies may make a request, and show which rule decides; exit with 1 if not',
+    'test whether a token with these policies may make a request, and show which rule decides; exit with 1 if it is denied, or depends on a missing --identity',
     'acl can --policy app.hcl --path secret/data/app --op read',
   )
-    .requiredOption('--policy <file...>', 'policies of the token, in HCL or JSON')
-    .requiredOption('--path <path>', 'API path, without /v1/', values.apiPath)
+    .requiredOption('--policy <file...>', 'files with the policies of the token, in HCL or JSON')
+    .requiredOption('--path <path>', 'API path without /v1/, such as secret/data/app', values.apiPath)
     .addOption(
       new Option(
         '--op <operation>',
@@ -105,7 +119,11 @@ function addAclCommands(program: Command): void {
         .makeOptionMandatory(),
     )
     .option('--data <json>', 'parameters of the request, as a JSON object', values.jsonObject)
-    .option('--wrap-ttl <seconds>', 'requested TTL of the response-wrapping token', values.seconds)
+    .option(
+      '--wrap-ttl <seconds>',
+      'requested TTL of the response-wrapping token (default: no wrapping)',
+      values.seconds,
+    )
     .option('--identity <template=value...>', 'values of the client for templates, such as identity.entity.name=ana')
     .option(...json)
     .action(async (options) => (await import('../acl/can')).can(options));
@@ -120,11 +138,16 @@ function addAclCommands(program: Command): void {
   command(
     acl,
     'decide',
-    'read requests from standard input, one JSON object per line, and write a decision for each',
+    'read requests from standard input, one JSON object per line, and write a decision or an error for each. A request has policies, path and op, and can have data, wrap_ttl_s and identity',
     `acl decide <<< '{"policies": ["path \\"a\\" { capabilities = [\\"read\\"] }"], "path": "a", "op": "read"}'`,
   ).action(async () => (await import('../acl/decide')).decide(process.stdin, process.stdout));
-  command(acl, 'lint', 'find likely mistakes in policies; exit with 2 if there are any', 'acl lint app.hcl')
-    .argument('<file...>', 'policies in HCL or JSON, or folders of them')
+  command(
+    acl,
+    'lint',
+    'find likely mistakes in policies; exit with 1 if a file cannot be read, else with 2 if there are findings',
+    'acl lint app.hcl',
+  )
+    .argument('<file...>', 'files with policies in HCL or JSON, or folders of them')
     .option('--together', 'treat the files as the policies of one token')
     .option(...json)
     .action(async (files, options) => (await import('../acl/lint')).lintFiles(files, options));
@@ -135,7 +158,7 @@ function addListCommands(program: Command): void {
   command(list, 'images', 'list the container images that an environment deploys', 'list images prod')
     .argument(...environment)
     .action(async (name) => (await import('../list')).images(name));
-  command(list, 'objects', 'print the Kubernetes objects of the tenants, for kubectl', 'list objects dr')
+  command(list, 'objects', 'print the Kubernetes objects of the tenants as JSON, for kubectl apply', 'list objects dr')
     .argument(...environment)
     .action(async (name) => (await import('../list')).objects(name));
   command(
@@ -146,10 +169,20 @@ function addListCommands(program: Command): void {
   )
     .argument(...environment)
     .action(async (name) => (await import('../list')).charts(name));
-  command(list, 'connections', 'list the hosts that Vault calls, and how it reaches each', 'list connections prod')
+  command(
+    list,
+    'connections',
+    'list the hosts outside the cluster that Vault calls by HTTPS, and how it reaches each',
+    'list connections prod',
+  )
     .argument(...environment)
     .action(async (name) => (await import('../list')).connections(name));
-  command(list, 'environments', 'list the environments that pipelines deploy', 'list environments --json')
+  command(
+    list,
+    'environments',
+    'list the environments that pipelines deploy, in their order: all that are not disposable, or those in STRONGROOM_ENVIRONMENTS',
+    'list environments --json',
+  )
     .option(...json)
     .action(async (options) => (await import('../list')).environments(options));
 }

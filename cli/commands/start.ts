@@ -1,5 +1,5 @@
 import { Argument, type Command } from 'commander';
-import { command } from '../command';
+import { command, size, threshold } from '../command';
 import * as values from '../option-values';
 import { addImportCommand, addNewCommand, addProviderCommands, addTenantCommands, addUpdateCommand } from './project';
 
@@ -13,17 +13,27 @@ export function addStartCommands(program: Command): void {
   addUpdateCommand(program);
   addProviderCommands(program);
 
-  command(program, 'up', 'deploy an environment into a region of AWS on this machine, and open a shell there', 'up')
+  command(
+    program,
+    'up',
+    'emulate a region of AWS on this machine, deploy an environment there, and open a shell. The region is deleted when the shell ends; exit with the code of the shell or command',
+    'up',
+  )
     .summary('deploy an environment on this machine')
     .addArgument(new Argument('[environment]', 'a disposable environment').default('local', 'local, or the only one'))
     .argument('[command...]', 'command to run instead of a shell, after --')
     .action(async (_name, rest, _options, { args }) => (await import('../../region/up')).up(args[0], rest));
 
-  command(program, 'down', 'stop the region on this machine, and delete its data; exit with 0 if there is none', 'down')
+  command(
+    program,
+    'down',
+    'stop the emulated region that up has started, and delete its data; exit with 0 also if there is none',
+    'down',
+  )
     .summary('stop what up has started, and delete its data')
     .action(async () => (await import('../../region/down')).down());
 
-  command(program, 'images', 'build the container images of a region, from Go modules and Debian packages', 'images')
+  command(program, 'images', 'build the container images that up needs, from Go modules and Debian packages', 'images')
     .summary('build the container images that up needs')
     .argument('[folder]', 'folder for the archives (default: the one that up reads)', values.newOrExistingFolder)
     .option('--all', 'also build the images of monitoring, backups and the CSI driver')
@@ -35,7 +45,7 @@ function addEnvironmentCommands(program: Command): void {
   command(
     env,
     'new',
-    'write the files of a new environment. In a terminal, it asks for what is not given; elsewhere it uses proposals',
+    'write the files of a new environment. In a terminal, it asks for what is not given; elsewhere it uses the defaults, and needs the name and --account',
     'env new qa --account 444455556666',
   )
     .argument(
@@ -43,25 +53,35 @@ function addEnvironmentCommands(program: Command): void {
       'name of the new environment, such as qa or acme-prod: 2 to 12 lower-case letters, digits and hyphens. It cannot begin with the name of another one and a hyphen',
     )
     .option('--account <id>', 'AWS account ID')
-    .option('--region <region>', 'AWS region')
-    .option('--cidr <range>', 'address range of the VPC. The proposal overlaps no other environment')
-    .option('--size <size>', 'small, medium or production')
-    .option('--logins <kind>', 'how people log in to Vault: sso (single sign-on) or iam (IAM roles)')
+    .option('--region <region>', 'AWS region (default: that of the first environment that is not disposable)')
+    .option(
+      '--cidr <range>',
+      'private address range of the VPC, /16 to /20 (default: the first /16 in 10.0.0.0/8 that no environment uses)',
+    )
+    .option(...size)
+    .option(
+      '--logins <kind>',
+      'how people log in to Vault: sso for single sign-on, or iam for IAM roles (default: iam if no other environment has single sign-on, else sso)',
+    )
     .option(
       '--holders <list>',
-      'holders of recovery shares, as ann=<OpenPGP fingerprint>,ben=<OpenPGP fingerprint>. Production needs at least 4',
+      'holders of recovery shares, as ann=<OpenPGP fingerprint>,ben=<OpenPGP fingerprint>. Production needs at least 4 (default: five examples)',
     )
-    .option('--threshold <number>', 'number of holders who must act together (default: more than half of them)')
+    .option(...threshold)
     .option(
       '--recovery-region <region>',
-      'region for copies of the unseal key and of snapshots. Production should have one',
+      'region for copies of the unseal key and of snapshots. Production should have one (default: none)',
     )
-    .option('--alerts <channel>', 'Slack channel for alerts, or none')
+    .option('--alerts <channel>', 'Slack channel for alerts, or none (default: platform-alerts)')
     .option(
       '--cost-centre <name>',
       'value of the tag cost-centre (default: that of another environment, else an example)',
     )
-    .option('--from <file>', 'read answers from YAML, by the names of these options', values.existingFile)
+    .option(
+      '--from <file>',
+      'read the name and these options from YAML, such as cost-centre: sales. The command line takes precedence',
+      values.existingFile,
+    )
     .option('--yes', 'do not ask for confirmation if another environment has the same account or holders')
     .action(async (name, options) => (await import('../env-new')).createEnvironment(name, options));
 }

@@ -5,7 +5,7 @@ export const backup = z.union(
   [
     z.literal(false),
     z.strictObject({
-      /** Days that a backup is locked. S3 then deletes it. @default 90 */
+      /** Days that a backup is locked, 1 to 3650. S3 then deletes it. @default 90 */
       retentionDays: z.int().min(1).max(3650).default(90),
     }),
   ],

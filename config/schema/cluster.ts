@@ -9,20 +9,20 @@ import { instanceType } from './instance-types';
 
 const nodeGroup = z
   .strictObject({
-    /** In order of preference: all Graviton, such as `m7g.large`, or all x86-64. */
+    /** EC2 instance types in order of preference: all x86-64, such as `m6i.large`, or all Graviton, such as `m7g.large`. */
     instanceTypes: distinct(instanceType).min(1).superRefine(oneArchitecture),
-    /** Lowest number of nodes. */
+    /** Lowest number of nodes, 0 or more. At least one group needs a node. */
     min: z.int().min(0),
     /** Fixed number of nodes. @default - the Cluster Autoscaler sets it, between `min` and `max` */
     desired: z.int().min(0).exactOptional(),
-    /** Highest number of nodes. */
+    /** Highest number of nodes, 1 to 450. */
     max: z.int().min(1).max(450),
     /**
      * Whether each zone gets a group of its own, with its share of `min`, `desired` and `max`. A pod with a volume then always gets a node in
      * the volume's zone. To change this, add a group of another name first. @default false
      */
     perZone: z.boolean().default(false),
-    /** Size of each node's disk. @default 50 */
+    /** Size of each node's disk, 20 to 16384. @default 50 */
     diskGiB: z.int().min(20).max(16_384).default(50),
   })
   .superRefine(({ min, max, desired = min }, { addIssue }) => {
@@ -35,14 +35,18 @@ const nodeGroup = z
   });
 
 export const cluster = z.strictObject({
-  /** Raise it by one minor version at a time. @default '1.35' */
+  /** Version of Kubernetes. Raise it by one minor version at a time. @default '1.35' */
   kubernetesVersion: z
     .enum(kubernetesVersions, {
       error: ({ input }) =>
         `${shown(input)} is not a Kubernetes version that Strongroom is tested with. Use ${listed(kubernetesVersions)}.`,
     })
     .default('1.35'),
-  /** Public addresses that may reach the API server. @default - none: the API server has no public endpoint */
+  /**
+   * Up to 40 public ranges that may reach the API server, each /16 or smaller. Production allows none.
+   *
+   * @default - none: the API server has no public endpoint
+   */
   publicAccessCidrs: publicCidrs
     .max(40)
     .refine((blocks) => !blocks.some(isWide), {
@@ -50,7 +54,7 @@ export const cluster = z.strictObject({
         `${(input as string[]).find(isWide)} opens the API server to too many addresses. Name those of your network, /16 or smaller.`,
     })
     .default([]),
-  /** Range of Service addresses, outside the VPC. @default '172.20.0.0/16' */
+  /** Private range for the addresses of Kubernetes Services, /12 to /24, outside the VPCs of all environments. @default '172.20.0.0/16' */
   serviceCidr: cidr
     .refine(
       (block) =>
@@ -62,9 +66,13 @@ export const cluster = z.strictObject({
       },
     )
     .default('172.20.0.0/16'),
-  /** IAM roles that administer the cluster. @default - `clusterAdmin` of the organization */
+  /** ARNs of the IAM roles that administer the cluster. @default - the role `roles.clusterAdmin` */
   adminRoleArns: distinct(roleArn).min(1).optional(),
-  /** Node groups for everything but Vault, by name. Each spreads over all zones. Required in a cluster that the environment creates. */
+  /**
+   * Node groups for everything but Vault, by a name such as `general`. Each spreads over all zones.
+   *
+   * @default - **required** in a cluster that the environment creates
+   */
   nodeGroups: z
     .record(
       keyName(
@@ -75,8 +83,10 @@ export const cluster = z.strictObject({
     )
     .default({}),
   /**
-   * Namespaces of agents that run on every node, such as Falco. Their pods can use the host, also that of Vault's nodes: whoever creates pods
-   * there can read all secrets. @default - none but kube-system and vault
+   * Namespaces of your own agents that run on every node. Their pods can access the host, also on Vault's nodes, so whoever creates pods there can
+   * read all secrets. `kube-system`, `vault` and the namespaces of Strongroom's agents are always included.
+   *
+   * @default - none
    */
   nodeAgentNamespaces: distinct(
     namespace.refine((name) => !['default', 'kube-system', 'vault'].includes(name), {

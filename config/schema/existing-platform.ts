@@ -18,7 +18,7 @@ const labels = z.record(
 );
 
 const controllers = z.strictObject({
-  /** cert-manager. @default - installed */
+  /** The cert-manager of the cluster. Write `{}` for the usual names. @default - Strongroom installs it if it is needed */
   certManager: z
     .strictObject({
       /** Namespace of its pods. @default 'cert-manager' */
@@ -27,9 +27,13 @@ const controllers = z.strictObject({
       serviceAccount: kubernetesName.default('cert-manager'),
     })
     .optional(),
-  /** The AWS Load Balancer Controller. Write `{}`. @default - installed for `vault.loadBalancer` and `ingress` */
+  /** The AWS Load Balancer Controller. Write `{}`. @default - Strongroom installs it for `vault.loadBalancer` and `ingress` */
   loadBalancer: z.strictObject({}).optional(),
-  /** The Prometheus Operator, with a Prometheus and kube-state-metrics. They get the alerts, monitors and dashboards. @default - installed */
+  /**
+   * The Prometheus Operator, with a Prometheus and kube-state-metrics. Strongroom adds its alerts, monitors and dashboards.
+   *
+   * @default - Strongroom installs it for `monitoring`
+   */
   prometheus: z
     .strictObject({
       /** Namespace of Prometheus. @default 'monitoring' */
@@ -38,14 +42,14 @@ const controllers = z.strictObject({
       labels: labels.optional(),
     })
     .optional(),
-  /** The Vault Secrets Operator. @default - installed if a delivery needs it */
+  /** The Vault Secrets Operator. @default - Strongroom installs it if a delivery needs it */
   vaultSecretsOperator: z
     .strictObject({
       /** Namespace of its pods. @default 'vault-secrets-operator' */
       namespace: namespace.default('vault-secrets-operator'),
     })
     .optional(),
-  /** The External Secrets Operator. @default - installed if a store or `gitops` needs it */
+  /** The External Secrets Operator. @default - Strongroom installs it if a store or `gitops` needs it */
   externalSecrets: z
     .strictObject({
       /** Namespace of its pods. @default 'external-secrets' */
@@ -54,12 +58,12 @@ const controllers = z.strictObject({
       serviceAccount: kubernetesName.default('external-secrets'),
     })
     .optional(),
-  /** The Secrets Store CSI driver, without Vault's provider. Write `{}`. @default - installed if a delivery needs it */
+  /** The Secrets Store CSI driver, without Vault's provider. Write `{}`. @default - Strongroom installs it if a delivery needs it */
   csiDriver: z.strictObject({}).optional(),
 });
 
 const vault = z.strictObject({
-  /** URL of Vault, for pipelines and pods. */
+  /** URL of Vault for pipelines and pods, without a path: `https://vault.example.org:8200`. */
   address: text(
     (value) => /^https:\/\/[a-z\d]([a-z\d.-]*[a-z\d])?(:[1-9]\d*)?$/.test(value) && isUrl(value),
     'the address of a Vault. Write it with https and without a path, for example https://vault.example.org:8200.',
@@ -70,7 +74,7 @@ const vault = z.strictObject({
   ca: z.string().optional(),
   /** Path of its Kubernetes auth method, which its owner has configured for the cluster. Tenants add roles to it. @default 'kubernetes' */
   kubernetesAuth: authPath.default('kubernetes'),
-  /** Ranges of its addresses. Pods that connect to Vault can reach its port there. @default ['0.0.0.0/0'] */
+  /** Ranges in which Vault has its addresses. Network policies let its clients connect to its port there. @default ['0.0.0.0/0'] */
   cidrs: distinct(cidr).min(1).default(['0.0.0.0/0']),
 });
 
@@ -78,8 +82,13 @@ const vault = z.strictObject({
 export const existingPlatform = {
   /** An EKS cluster that other teams can use too, instead of the stack `cluster`. It needs `existing.network`. @default - created */
   cluster: cluster.optional(),
-  /** Controllers that the existing cluster has. @default - none */
+  /** Controllers that the existing cluster has already. Strongroom uses them, and does not install its own. @default - none */
   controllers: controllers.optional(),
-  /** A running Vault. The environment then has no servers, seal key or snapshots, and a cluster only if it names one. @default - created */
+  /**
+   * A running Vault. The environment then has no servers, seal key or snapshots. It has a cluster only with `existing.cluster` or
+   * `cluster.nodeGroups`.
+   *
+   * @default - created
+   */
   vault: vault.optional(),
 };

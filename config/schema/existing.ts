@@ -15,21 +15,21 @@ const range = cidr.refine((block) => rangeOf(block) === 'private' && prefixOf(bl
 const subnets = z.record(
   availabilityZone,
   z.strictObject({
-    /** ID of the subnet. */
+    /** ID of the subnet, such as `subnet-0a1b2c3d4e5f67890`. */
     id: idOf('subnet', 'a subnet'),
-    /** Range of the subnet. Network policies name it. */
+    /** Range of the subnet, for network policies. */
     cidr: range,
   }),
 );
 
 const network = z.strictObject({
-  /** ID of the VPC. */
+  /** ID of the VPC, such as `vpc-0a1b2c3d4e5f67890`. */
   vpcId: idOf('vpc', 'a VPC'),
-  /** Primary range of the VPC. */
+  /** Primary range of the VPC: a private one, /16 or smaller. */
   cidr: range,
-  /** Other ranges of the VPC in which these subnets are. @default - none */
+  /** Other ranges of the VPC that contain some of the subnets. @default - none */
   secondaryCidrs: distinct(range).default([]),
-  /** Subnets of nodes and pods, by zone: two or three. */
+  /** Subnets of nodes and pods in two or three zones, by a zone such as `eu-central-1a`. */
   privateSubnets: subnets,
   /** Subnets without pods, by zone, for the control plane and `vault.loadBalancer`. @default - the control plane is in `privateSubnets` */
   intraSubnets: subnets.optional(),
@@ -40,7 +40,7 @@ const network = z.strictObject({
 });
 
 const stateBucket = z.strictObject({
-  /** Name of the bucket. It is in the account and the region of the environment, and has versioning. */
+  /** Name of the bucket. It must be in the account and the region of the environment, and have versioning. */
   name: existingBucketName,
   /** Folder in the bucket, up to 40 characters. The states are in `<prefix>/<environment>/`, and CI can use nothing else. @default 'strongroom' */
   prefix: stateFolder.max(40).default('strongroom'),
@@ -52,7 +52,7 @@ const stateBucket = z.strictObject({
 export const existing = z.strictObject({
   /** A VPC with its subnets, instead of the stack `network`. Its owner provides routes, endpoints and flow logs. @default - created */
   network: network.optional(),
-  /** ARN of the KMS key that unseals Vault. With `seal.recoveryRegion`, it is a multi-Region key with a replica there. @default - created */
+  /** ARN of the KMS key that unseals Vault. With `seal.recoveryRegion`, it must be a multi-Region key with a replica there. @default - created */
   sealKey: kmsKeyArn.optional(),
   /** An S3 bucket for the Terraform states. Others can use it too. @default - created */
   stateBucket: stateBucket.optional(),

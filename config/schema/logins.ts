@@ -14,7 +14,9 @@ export const jobIssuer = issuer.refine((url) => !url.endsWith('/'), {
 });
 
 export const issuers = z.strictObject({
+  /** URL in the claim `iss` of GitHub Actions. @default - `issuers.github` of the organization */
   github: jobIssuer.optional(),
+  /** URL in the claim `iss` of GitLab CI. @default - `issuers.gitlab` of the organization */
   gitlab: jobIssuer.optional(),
 });
 
@@ -32,7 +34,7 @@ export const logins = z.strictObject({
   /** Single sign-on for people. `strongroom seed` asks for the client's ID and secret. @default - people log in by IAM roles only */
   oidc: z
     .strictObject({
-      /** @default - `oidc.discoveryUrl` of the organization */
+      /** URL of the issuer. @default - `oidc.discoveryUrl` of the organization */
       discoveryUrl: issuer.optional(),
       /** Name of each persona's group at the identity provider. @default - `oidc.group` of the organization */
       groups: z.record(z.enum(people), foreignName).optional(),
@@ -41,9 +43,9 @@ export const logins = z.strictObject({
   /** Jobs of GitHub Actions that plan and apply. @default - pipelines log in by IAM roles only */
   github: z
     .strictObject({
-      /** @default - `github.repositoryId` of the organization */
+      /** Numeric ID of the repository. @default - `github.repositoryId` of the organization */
       repositoryId: repositoryId.optional(),
-      /** @default - `github.planWorkflow` of the organization */
+      /** Reusable workflow that plans pull requests. @default - `github.planWorkflow` of the organization */
       planWorkflow: planWorkflow.optional(),
       /** GitHub environment of the jobs that apply, with its reviewers. @default - the name of this environment */
       applyEnvironment: text(
@@ -53,9 +55,10 @@ export const logins = z.strictObject({
     })
     .optional(),
   /**
-   * IAM roles that log in as a persona or a pipeline. Those of `ci-apply` also administer the cluster.
+   * ARNs of the IAM roles that log in as a persona or a pipeline. The roles of `ci-apply` also administer the cluster. If you set that key, the
+   * break-glass role loses this access unless you list it too. Without `oidc` or `existing.vault`, each of the five personas of people needs a role.
    *
-   * @default - `breakGlass` of the organization as break-glass, and as ci-apply to deploy without a pipeline
+   * @default - the role `roles.breakGlass` for `break-glass` and for `ci-apply`, each unless you set that key
    */
   roleArns: z.partialRecord(z.enum(roleHolders), distinct(roleArn).min(1)).default({}),
 });

@@ -19,26 +19,26 @@ const holderRole = text(
 
 /** Names of IAM roles in one environment. */
 export const ownRoles = z.strictObject({
-  /** @default - that of the organization */
+  /** Role that administers the cluster. @default - `roles.clusterAdmin` of the organization */
   clusterAdmin: role.exactOptional(),
-  /** @default - that of the organization */
+  /** Role for emergencies, and for deleting resources that hold data. @default - `roles.breakGlass` of the organization */
   breakGlass: role.exactOptional(),
-  /** @default - that of the organization */
+  /** Role that runs the init ceremony. @default - `roles.ceremony` of the organization */
   ceremony: role.exactOptional(),
-  /** @default - that of the organization */
+  /** Role that reads one recovery share. `{holder}` stands for the holder's name. @default - `roles.shareHolder` of the organization */
   shareHolder: holderRole.exactOptional(),
 });
 
 /** What all environments of a project share. */
 export const organizationSchema = z.strictObject({
-  /** Value of the tag `owner`. */
+  /** Value of the tag `owner`, for example `platform-team`. */
   owner: trimmedValue,
-  /** Identity provider of people. @default - people log in by IAM roles only */
+  /** OpenID Connect provider with which people log in to Vault. @default - people log in by IAM roles only */
   oidc: z
     .strictObject({
-      /** URL of the issuer, without `/.well-known/openid-configuration`. */
+      /** URL of the issuer, without `/.well-known/openid-configuration`: `https://login.example.org`. */
       discoveryUrl: issuer,
-      /** Name of each persona's group there. @default 'vault-{environment}-{persona}' */
+      /** Pattern for the name of each persona's group at the provider. It contains both placeholders once. @default 'vault-{environment}-{persona}' */
       group: text(
         (name) =>
           ['{environment}', '{persona}'].every((part) => name.split(part).length === 2) &&
@@ -47,40 +47,46 @@ export const organizationSchema = z.strictObject({
       ).default(defaultGroup),
     })
     .optional(),
-  /** The repository at GitHub. @default - pipelines log in by IAM roles only */
+  /** The project's repository at GitHub, whose jobs plan and apply. @default - pipelines log in by IAM roles only */
   github: z
     .strictObject({
-      /** Number of the repository, which no other repository ever gets: `gh api repos/OWNER/NAME --jq .id`. */
+      /** Numeric ID of the repository, which `gh api repos/OWNER/NAME --jq .id` prints. */
       repositoryId,
       /** Reusable workflow that plans pull requests: `OWNER/NAME/.github/workflows/plan.yml@refs/heads/main`. */
       planWorkflow,
     })
     .optional(),
-  /** URL of the project's repository, for Argo CD. @default - environments with `gitops` name it */
+  /** URL of the project's repository, for Argo CD. @default - none: each environment with `gitops` needs `gitops.repository` */
   repository: url.optional(),
-  /** URL at which people read docs/alerts.md. Each alert links to its section there. @default - environments with `monitoring` name it */
+  /**
+   * URL at which people read docs/alerts.md. Each alert links to its section there.
+   *
+   * @default - none: each environment with monitoring needs `monitoring.alertsPage`
+   */
   alertsPage: url.optional(),
-  /** Issuers of the tokens of CI jobs. @default - those of github.com and gitlab.com */
+  /** Issuers of the tokens of CI jobs. Set them for GitHub Enterprise or your own GitLab. @default - those of its fields */
   issuers: z
     .strictObject({
+      /** URL in the claim `iss` of GitHub Actions. @default 'https://token.actions.githubusercontent.com' */
       github: jobIssuer.default('https://token.actions.githubusercontent.com'),
+      /** URL in the claim `iss` of GitLab CI. @default 'https://gitlab.com' */
       gitlab: jobIssuer.default('https://gitlab.com'),
     })
     .prefault({}),
   /** IAM roles of people, as path and name. `strongroom bootstrap` creates those that an account does not have. */
   roles: z
     .strictObject({
-      /** Administers the cluster. @default 'platform/cluster-admin' */
+      /** Role that administers the cluster. @default 'platform/cluster-admin' */
       clusterAdmin: role.default('platform/cluster-admin'),
-      /** For emergencies, and for deleting what holds data. @default 'platform/break-glass' */
+      /** Role for emergencies, and for deleting resources that hold data. @default 'platform/break-glass' */
       breakGlass: role.default('platform/break-glass'),
-      /** Runs the init ceremony. @default 'recovery/ceremony' */
+      /** Role that runs the init ceremony. @default 'recovery/ceremony' */
       ceremony: role.default('recovery/ceremony'),
-      /** Reads one recovery share. @default 'recovery/{holder}' */
+      /** Role that reads one recovery share. `{holder}` stands for the holder's name. @default 'recovery/{holder}' */
       shareHolder: holderRole.default('recovery/{holder}'),
     })
     .prefault({}),
-  /** Public addresses that Vault may call by HTTPS: IAM, S3, identity providers, Azure. @default ['0.0.0.0/0'] */
+  /** Public ranges that Vault may call by HTTPS, for IAM, S3, identity providers and Azure. @default ['0.0.0.0/0'] */
   outboundCidrs: publicCidrs.default(['0.0.0.0/0']),
 });
 

@@ -6,9 +6,10 @@ import { environmentName } from './formats';
 /** The KMS key that unseals Vault. */
 export const seal = z.strictObject({
   /**
-   * The only IAM role that can disable the key, schedule its deletion, or delete states and snapshots. False: no role can.
+   * The only IAM role that can disable or delete the key, delete states, and change the settings that protect snapshots. With `false`, no role can
+   * delete the key or a state.
    *
-   * @default - `breakGlass` of the organization
+   * @default - the role `roles.breakGlass`. With `replicaOf`, none
    */
   breakGlassRoleArn: z
     .union([roleArn, z.literal(false)], {
@@ -18,6 +19,10 @@ export const seal = z.strictObject({
     .optional(),
   /** Region that gets a replica of the key and copies of snapshots, for an environment that recovers this one. @default - none */
   recoveryRegion: region.optional(),
-  /** Environment that this one recovers, with a replica of its key in this region. @default - none: this one has its own key */
+  /**
+   * Name of the environment that this one recovers. That one needs the same account, and this region as its `recoveryRegion`.
+   *
+   * @default - none: this environment has its own key
+   */
   replicaOf: environmentName.optional(),
 });

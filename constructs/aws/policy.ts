@@ -1,9 +1,14 @@
 /** A statement of an IAM policy that belongs to a role. */
 export interface PolicyStatement {
+  /** Name of the statement, of letters and digits. @default - none */
   readonly Sid?: string;
+  /** Whether the statement allows or denies. */
   readonly Effect: 'Allow' | 'Deny';
+  /** IAM actions, such as `s3:GetObject`. */
   readonly Action: string | readonly string[];
+  /** ARNs, or `*`. */
   readonly Resource: string | readonly string[];
+  /** Conditions in the form of IAM: operator, key, values. @default - none */
   readonly Condition?: Readonly<Record<string, Readonly<Record<string, string | readonly string[]>>>>;
 }
 

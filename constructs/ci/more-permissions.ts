@@ -4,13 +4,13 @@ import { policyStatement } from '../cluster/workload-identity';
 
 /** Permissions in AWS that a project adds to those of Strongroom. The denials of the boundaries still apply. */
 export interface MorePermissions {
-  /** What all jobs of CI need to read the project's resources. The code of a pull request can use them. @default - none */
+  /** IAM statements that all jobs of CI need to read the project's resources. The code of a pull request can use them. @default - none */
   readonly plan?: readonly PolicyStatement[];
-  /** What the job that applies needs to change them. @default - none */
+  /** IAM statements that the job that applies needs to change them. @default - none */
   readonly apply?: readonly PolicyStatement[];
-  /** What the own policies of the platform's roles can allow, also those of extra stacks. @default - none */
+  /** IAM statements that extend the permissions boundary of the platform's roles, and of those in extra stacks. @default - none */
   readonly platformRoles?: readonly PolicyStatement[];
-  /** What the own policies of the roles of tenants can allow. @default - none */
+  /** IAM statements that extend the permissions boundary of tenants' roles. @default - none */
   readonly tenantRoles?: readonly PolicyStatement[];
 }
 

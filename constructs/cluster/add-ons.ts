@@ -15,6 +15,7 @@ const version = text(
 );
 
 export interface NodeAddOnsProps {
+  /** Cluster that gets the add-ons. */
   readonly cluster: Cluster;
   /** Versions that EKS offers for the cluster's Kubernetes version. `aws eks describe-addon-versions` lists them. */
   readonly versions: Readonly<Record<'eks-pod-identity-agent' | 'vpc-cni' | 'kube-proxy', string>>;
@@ -41,6 +42,7 @@ const nodeAddOnsSchema = z
  * const addOns = new NodeAddOns(scope, 'node-add-ons', { cluster, versions });
  */
 export class NodeAddOns extends Construct {
+  /** The add-ons, for `after` of a {@link NodeGroup}. */
   readonly ready: readonly ITerraformDependable[];
 
   constructor(scope: Construct, id: string, props: NodeAddOnsProps) {
@@ -71,6 +73,7 @@ export class NodeAddOns extends Construct {
 }
 
 export interface PodAddOnsProps {
+  /** Cluster that gets the add-ons. */
   readonly cluster: Cluster;
   /** Versions that EKS offers for the cluster's Kubernetes version. `aws eks describe-addon-versions` lists them. */
   readonly versions: Readonly<Record<'coredns' | 'aws-ebs-csi-driver', string>>;

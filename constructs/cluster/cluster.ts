@@ -35,21 +35,23 @@ import type { OidcProvider } from './workload-identity';
 export interface ClusterProps {
   /** Name of the cluster, and first part of the names of its role, keys and log group. */
   readonly name: string;
+  /** ID of the AWS account. */
   readonly accountId: string;
+  /** AWS region, for example `eu-central-1`. */
   readonly region: string;
   /** Minor version, for example `1.35`. */
   readonly kubernetesVersion: string;
   /** Subnets for the control plane's network interfaces, by zone name. At least two zones. */
   readonly subnetIds: Readonly<Record<string, string>>;
-  /** Range of the VPC. All its addresses can reach the API server. By default, EKS lets only nodes in. */
+  /** Range of the VPC. All its addresses can reach the API server. */
   readonly vpcCidr: string;
   /** Private ranges outside the VPC that can reach the API server too, such as those of peered networks. @default - none */
   readonly clientCidrs?: readonly string[];
-  /** Range for the addresses of Kubernetes Services, outside the VPC. It can never change. */
+  /** Private range for the addresses of Kubernetes Services, /12 to /24, outside the VPC. It can never change. */
   readonly serviceCidr: string;
   /** Public ranges that can reach the API server over the internet. @default - none: the API server has no public endpoint */
   readonly publicAccessCidrs?: readonly string[];
-  /** IAM roles that administer the cluster. The role that creates the cluster has no access by default. */
+  /** IAM roles that administer the cluster, at least one. The role that creates the cluster has no access unless you name it. */
   readonly adminRoleArns: readonly string[];
   /** Number of days that control-plane logs are kept. CloudWatch Logs offers certain numbers only, such as 365. */
   readonly logRetentionDays: number;
@@ -109,7 +111,9 @@ const schema = z
 export class Cluster extends Construct {
   readonly name: string;
   readonly kubernetesVersion: string;
+  /** The Terraform resource, with the endpoint and the CA. */
   readonly resource: EksCluster;
+  /** The cluster's OpenID Connect provider in IAM, for roles of pods (IRSA). */
   readonly oidcProvider: OidcProvider;
 
   constructor(scope: Construct, id: string, props: ClusterProps) {

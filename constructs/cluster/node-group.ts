@@ -11,22 +11,33 @@ import { NodeRole } from './node-role';
 import { VolumeKey } from './volume-key';
 
 export interface NodeGroupProps {
+  /** Cluster that the nodes join. */
   readonly cluster: Cluster;
   /** Name of the group. It is unique in the cluster. */
   readonly name: string;
   /** Release of the EKS image, for example `1.35.8-20260930`. Its minor version is the cluster's. */
   readonly imageRelease: string;
+  /** IAM role of the nodes. */
   readonly role: NodeRole;
+  /** Key that encrypts their disks. */
   readonly volumeKey: VolumeKey;
   /** Subnets of the nodes. With one subnet, the group stays in one zone. */
   readonly subnetIds: readonly string[];
-  /** Instance types in order of preference: all Graviton, or all x86-64. The image follows from them. Tokens count as x86-64. */
+  /** Instance types in order of preference: all Graviton, or all x86-64. They decide the image. A CDKTF token counts as x86-64. */
   readonly instanceTypes: readonly string[];
   /**
    * Number of nodes. Leave out `desired` if an autoscaler sets it: the group then starts with `min`. To raise `min` above the present number,
    * scale the group first, because EKS refuses a minimum above it.
    */
-  readonly nodes: { readonly min: number; readonly desired?: number; readonly max: number };
+  readonly nodes: {
+    /** Lowest number, 0 or more. */
+    readonly min: number;
+    /** Fixed number, from `min` to `max`. @default - an autoscaler sets it */
+    readonly desired?: number;
+    /** Highest number, 1 to 450. */
+    readonly max: number;
+  };
+  /** Size of each node's disk, 20 to 16384. */
   readonly diskGiB: number;
   /**
    * Workload that has the group for itself. Every node gets the label `dedicated` with this value, and a taint that repels all pods
@@ -108,6 +119,7 @@ function inOrder({ min, max, desired = min }: NodeGroupProps['nodes']): boolean 
  * });
  */
 export class NodeGroup extends Construct {
+  /** The Terraform resource, for `after` of {@link PodAddOns}. */
   readonly resource: EksNodeGroup;
 
   constructor(scope: Construct, id: string, props: NodeGroupProps) {

@@ -14,6 +14,7 @@ import { checkProps, newId } from '../props';
  * const role = new NodeRole(scope, 'node-role', 'prod-node');
  */
 export class NodeRole extends Construct {
+  /** ARN of the role. */
   readonly arn: string;
   readonly ready: readonly ITerraformDependable[];
 

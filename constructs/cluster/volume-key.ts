@@ -26,6 +26,7 @@ const schema = z.strictObject({ accountId, alias: kmsAlias } satisfies PropSchem
  * const volumeKey = new VolumeKey(scope, 'volume-key', { accountId, alias: 'prod-volumes' });
  */
 export class VolumeKey extends Construct {
+  /** ARN of the key. */
   readonly arn: string;
 
   constructor(scope: Construct, id: string, props: VolumeKeyProps) {

@@ -24,6 +24,7 @@ import { checkProps, newId, type PropSchemas } from '../props';
 
 /** The cluster's OpenID Connect provider in IAM. */
 export interface OidcProvider {
+  /** ARN of the provider in IAM. */
   readonly arn: string;
   /** Host and path of the issuer's URL, without `https://`. */
   readonly issuer: string;
@@ -43,7 +44,7 @@ export interface WorkloadIdentityProps {
   readonly method: { readonly irsa: OidcProvider } | { readonly podIdentity: { readonly clusterName: string } };
   /** Statements of the inline policy. @default - no inline policy */
   readonly policyStatements?: readonly PolicyStatement[];
-  /** @default - no managed policy */
+  /** ARNs of managed policies to attach. @default - none */
   readonly managedPolicyArns?: readonly string[];
 }
 
@@ -94,10 +95,9 @@ const schema = z.strictObject({
 
 /** An IAM role that only the pods of one service account can assume, in one namespace of one cluster. */
 export class WorkloadIdentity extends Construct {
+  /** ARN of the IAM role. */
   readonly roleArn: string;
-  /**
-   * Permissions of the role. A pod that starts before them lacks them. With Pod Identity, it also lacks credentials until it restarts.
-   */
+  /** Resources that give the role its permissions, for `dependsOn`. With Pod Identity, a pod that starts before them has no credentials until it restarts. */
   readonly ready: readonly ITerraformDependable[];
 
   constructor(scope: Construct, id: string, props: WorkloadIdentityProps) {

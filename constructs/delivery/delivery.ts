@@ -25,19 +25,19 @@ export interface DeliveryProps<Field extends string = string, By extends Deliver
   readonly as: string;
   /** Fields to deliver. @default - all */
   readonly fields?: readonly Field[];
-  /** Environment variables of the {@link Deployment}, with their fields: `{ API_KEY: 'api_key' }`. @default - none */
+  /** Environment variables of the {@link Deployment}, with their fields: `{ API_KEY: 'api_key' }`. They need `onChange: 'restart'`. @default - none */
   readonly env?: Readonly<Record<string, Field>>;
   /**
-   * Who reads Vault: the Vault Secrets `operator`, which copies the values into a Kubernetes Secret, or a Vault `agent` in each pod of a
-   * {@link Deployment}, which keeps them in memory. So does the `csi` driver, without a sidecar. A {@link SecretStore} copies secrets with
-   * the External Secrets Operator. `cert-manager` creates the key of a certificate itself.
+   * Way of delivery (docs/delivery.md). The Vault Secrets `operator` copies the values into a Kubernetes Secret. A Vault `agent` in each pod of a
+   * {@link Deployment} keeps them in memory. So does the `csi` driver, without a sidecar. A {@link SecretStore} copies KV secrets with the External
+   * Secrets Operator. `cert-manager` delivers certificates, and creates their keys itself.
    *
    * @default 'operator'
    */
   readonly by?: By;
   /**
-   * What to do when a value changes. `restart` replaces the pods of the Deployment, one after the other. `reloads-itself` is for applications
-   * that read mounted files again: environment variables and `subPath` mounts keep the old value until a restart.
+   * What happens when a value changes. `restart` replaces the pods of the Deployment one after the other, and needs the operator. `reloads-itself` is
+   * for applications that read mounted files again. Environment variables and `subPath` mounts keep the old value until a restart.
    */
   readonly onChange: 'restart' | 'reloads-itself';
 }

@@ -14,16 +14,18 @@ import { agentAnnotations, agentContainer, agentVolumes, folderOf, jsonMount, lo
 export interface DeploymentProps {
   /** Name of the image, with its registry and tag. Its `USER` must be a number other than 0. */
   readonly image: string;
-  /** Port for HTTP requests. A pod gets requests while it answers `GET /ready` with 200. */
+  /** Port for HTTP requests, 1024 to 65535. A pod gets requests while it answers `GET /ready` with 200. */
   readonly port: number;
-  /** @default - that of the image */
+  /** Program to run, with its arguments. @default - the entry point of the image */
   readonly command?: readonly [string, ...string[]];
   /**
-   * Environment variables. They cannot contain secrets: one with a name such as `DB_PASSWORD` can only be a switch, a delivered file or a
-   * path in lower case. @default - none
+   * Environment variables. They cannot contain secrets. A variable with a name such as `DB_PASSWORD` can only be `true`, `false`, `0`, `1`, a file in
+   * `/run/secrets`, or an absolute path in lower case.
+   *
+   * @default - none
    */
   readonly env?: Readonly<Record<string, string>>;
-  /** Image of Vault. Deliveries by its agent need it. @default - no such deliveries */
+  /** Image of Vault, which deliveries `by: 'agent'` need. A tenant has it in `applications.agentImage` of its props. @default - none */
   readonly agentImage?: string;
   /**
    * Whether the application logs in to Vault itself. It gets `token` and `ca.crt` in the folder `/run/vault`, and the variables `VAULT_ADDR`,
@@ -32,11 +34,11 @@ export interface DeploymentProps {
    * @default false
    */
   readonly callsVault?: boolean;
-  /** @default 2 */
+  /** Number of pods, 1 to 100. @default 2 */
   readonly replicas?: number;
-  /** CPU that each pod requests. @default 100 */
+  /** CPU that each pod requests, in thousandths of a core. @default 100 */
   readonly cpuMillis?: number;
-  /** Memory of each pod. @default 256 */
+  /** Memory that each pod requests, and its limit. At least 16. @default 256 */
   readonly memoryMiB?: number;
 }
 
@@ -73,8 +75,8 @@ const disruptionBudget = defineKind('policy/v1', 'PodDisruptionBudget', builtIn)
 const GROUP = 1000;
 
 /**
- * Runs a workload in the cluster, behind a Service with its name. What is delivered to the workload is in files:
- * `/run/secrets/<name of the delivery>/<field>`.
+ * Runs a workload in the cluster, behind a Service. The Deployment and the Service are named by the workload's `deployment`. Delivered values are
+ * files: `/run/secrets/<name of the delivery>/<field>`.
  *
  * @example
  * new Deployment(workload, { image: 'registry.example.org/checkout:1.0.0', port: 8080 });

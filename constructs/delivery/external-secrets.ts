@@ -28,9 +28,9 @@ export class SecretStore extends Construct {
   private readonly kind: 'SecretStore' | 'ClusterSecretStore';
 
   /**
-   * @param login Its policy must allow to read the secrets. Its service account needs no pods.
-   * @param name Name of the store in Kubernetes.
-   * @param namespaces Other namespaces that can use the store. @default - only that of `login` can
+   * @param login Workload whose login the store uses. Its policy must allow reading the secrets. It needs no pods.
+   * @param name Name of the store in Kubernetes. Without it, the store has the name of the service account of `login`.
+   * @param namespaces All namespaces that can use the store, which is then a ClusterSecretStore. Without them, only that of `login` can.
    */
   constructor(
     readonly login: Workload,
@@ -50,7 +50,7 @@ export class SecretStore extends Construct {
     return { kind: this.kind, name: this.name };
   }
 
-  /** The store, and the service account that it logs in with. That of `receiver` belongs to its pods, as with all other ways. */
+  /** The store, and the service account that it logs in with. That of `receiver` belongs to its pods, as with all other ways. @internal */
   resourcesFor({ mount }: Source, receiver?: Workload): readonly CustomResource[] {
     const { namespaces, name } = this;
     const { namespace, serviceAccount: account, login } = this.login;
@@ -80,7 +80,7 @@ export class SecretStore extends Construct {
     ];
   }
 
-  /** @returns why a delivery cannot work. */
+  /** Returns why a delivery cannot work. @internal */
   mistakesOf({ source, workload }: Delivered): string[] {
     const { policyName, grants, namespace } = this.login;
     if (!(this.namespaces ?? [namespace]).includes(workload.namespace)) {
@@ -128,20 +128,24 @@ export function externalSecretOf({ workload, secret, fields, source }: Delivered
 
 /** A Kubernetes Secret that a program of the platform expects. */
 export interface PlatformSecret {
+  /** Namespace of the Kubernetes Secret. */
   readonly namespace: string;
+  /** Name of the Kubernetes Secret. */
   readonly name: string;
   /** Fields in Vault, by key of the Secret. */
   readonly fields: Readonly<Record<string, string>>;
-  /** Keys that are not secret. @default - none */
+  /** Keys of the Secret that are not secret, with their values. @default - none */
   readonly data?: Readonly<Record<string, string>>;
-  /** @default - none */
+  /** Labels of the Secret. @default - none */
   readonly labels?: Readonly<Record<string, string>>;
 }
 
 /**
- * Copies a secret for a program that has no login of its own.
+ * Returns the Kubernetes objects that copy a secret for a program without a login of its own. To deploy them, call
+ * `addResources(workload, ...resources)` from `strongroom/constructs/delivery/delivery`.
  *
- * @param store It must be open to the namespace.
+ * @param store Store that reads the secret. The namespace must be able to use it.
+ * @param source `source` of a {@link KvSecret}.
  * @example
  * const slack = kv.secret('slack', { fields: { url: asked } });
  * slack.grantRead(workload);

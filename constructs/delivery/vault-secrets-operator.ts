@@ -38,6 +38,7 @@ const cache = { role: 'vault-secrets-operator', mount: 'vault-secrets-operator',
 export const operatorCacheMount: string = cache.mount;
 
 export interface VaultSecretsOperatorProps {
+  /** The Helm chart `vault-secrets-operator`. */
   readonly chart: LocatedChart;
 }
 
@@ -121,7 +122,7 @@ export function addConnection(scope: Construct): Construct {
  * new OperatorCache(scope, 'operator-cache');
  */
 export class OperatorCache extends Construct {
-  /** @param auth The auth method that all tenants share. @default - another stack creates it */
+  /** @param auth The auth method that all tenants share. Leave it out if another stack creates it. */
   constructor(scope: Construct, id: string, auth?: KubernetesAuth) {
     super(scope, newId(scope, id));
     const key = new TransitEngine(this, 'transit', { path: cache.mount }).key(cache.key, {

@@ -8,7 +8,7 @@ import { checkArgument } from '../vault/arguments';
 import { Workload } from '../vault/workload';
 
 export interface WorkloadRoleProps extends Pick<WorkloadIdentityProps, 'policyStatements' | 'managedPolicyArns'> {
-  /** `cluster` of the tenant's props. */
+  /** Beginning of the role's name. Pass `cluster` of the tenant's props. */
   readonly cluster: string;
 }
 

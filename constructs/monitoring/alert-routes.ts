@@ -6,34 +6,44 @@ import { severities } from './alert';
 
 /** Who gets the alerts of one severity. */
 interface Receiver {
-  /** Slack channel, without `#`. The key `slack-<channel>` of the Secret `alert-receivers` has the URL of its webhook. */
+  /** Slack channel, without `#`. Put the URL of its webhook into the key `slack-<channel>` of the Secret `alert-receivers`. @default - none */
   readonly slack?: string;
+  /** Email address. It needs `mailServer`. @default - none */
   readonly email?: string;
-  /** Your name for a service in PagerDuty. The key `pagerduty-<name>` of the Secret has its integration key for the Events API v2. */
+  /**
+   * Your name for a service in PagerDuty. Put its integration key for the Events API v2 into the key `pagerduty-<name>` of the Secret
+   * `alert-receivers`.
+   *
+   * @default - none
+   */
   readonly pagerDuty?: string;
-  /** Your name for a webhook, which gets Alertmanager's JSON. The key `webhook-<name>` of the Secret has its URL. */
+  /** Your name for a webhook, which gets Alertmanager's JSON. Put its URL into the key `webhook-<name>` of the Secret `alert-receivers`. @default - none */
   readonly webhook?: string;
 }
 
 /** SMTP server for emails. The key `smtp-password` of the Secret `alert-receivers` has the password. */
 interface MailServer {
-  /** With its port, for example `email-smtp.eu-central-1.amazonaws.com:587`. */
+  /** Host and port, for example `email-smtp.eu-central-1.amazonaws.com:587`. */
   readonly server: string;
+  /** User name for SMTP. Put the password into the key `smtp-password` of the Secret `alert-receivers`. */
   readonly user: string;
-  /** Sender. */
+  /** Email address of the sender. */
   readonly from: string;
 }
 
 /** Receivers by severity. Alerts without one are only shown. */
 export interface AlertRoutes {
+  /** Receivers of alerts on which someone must act now. @default - none */
   readonly critical?: Receiver;
+  /** Receivers of alerts on which someone must act on the next working day. @default - none */
   readonly warning?: Receiver;
+  /** Receivers of an alert that arrives every five minutes while alerts can be delivered. @default - none */
   readonly heartbeat?: Omit<Receiver, 'pagerDuty'>;
-  /** Needed for emails. @default - none */
+  /** SMTP server that sends the emails. @default - none */
   readonly mailServer?: MailServer;
   /** Service region of the PagerDuty account. @default 'us' */
   readonly pagerDutyRegion?: 'us' | 'eu';
-  /** Ports of webhooks, which the network policy opens. Their URLs are secret, so it cannot follow those. @default - only 443 */
+  /** Ports of webhooks besides 443, which the network policy opens. Strongroom cannot read them from the secret URLs. @default - none */
   readonly webhookPorts?: readonly number[];
 }
 
@@ -71,7 +81,7 @@ export const alertRoutes = z
         ),
         user: text(/^\S+$/, 'the name of a user. Write it without blanks.'),
         from: emailAddress,
-      })
+      } satisfies PropSchemas<MailServer>)
       .exactOptional(),
   } satisfies PropSchemas<AlertRoutes>)
   .refine((routes) => routes.mailServer || !severities.some((severity) => routes[severity]?.email), {

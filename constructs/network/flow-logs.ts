@@ -11,14 +11,17 @@ import { checkProps, newId, type PropSchemas } from '../props';
 export interface FlowLogsProps {
   /** First part of the names of the log group, its key and its role. */
   readonly name: string;
+  /** ID of the AWS account. */
   readonly accountId: string;
+  /** AWS region, for example `eu-central-1`. */
   readonly region: string;
+  /** ID of the VPC whose traffic is logged. */
   readonly vpcId: string;
   /** Number of days that logs are kept. CloudWatch Logs offers certain numbers only, such as 365. */
   readonly retentionDays: number;
   /**
-   * Class of the log group. `INFREQUENT_ACCESS` costs half as much, and can be searched, but not have alarms or subscriptions. Another
-   * class means another log group.
+   * Class of the log group. `INFREQUENT_ACCESS` costs half as much, and can be searched, but cannot have alarms or subscriptions. The class of an
+   * existing group cannot change.
    *
    * @default 'STANDARD'
    */

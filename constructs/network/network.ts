@@ -53,10 +53,11 @@ type ByZone = Readonly<Record<string, string>>;
 
 /** A VPC and the subnets of a cluster: a {@link Network}, or the IDs of one that exists. */
 export interface INetwork {
+  /** ID of the VPC. */
   readonly vpcId: string;
-  /** Subnets of nodes and pods. */
+  /** IDs of the subnets of nodes and pods, by zone. */
   readonly privateSubnetIds: ByZone;
-  /** Subnets of the control plane. */
+  /** IDs of the subnets of the control plane, by zone. */
   readonly intraSubnetIds: ByZone;
 }
 

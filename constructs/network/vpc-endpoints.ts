@@ -10,8 +10,11 @@ import { checkProps, newId, type PropSchemas } from '../props';
 export interface VpcEndpointsProps {
   /** First part of the names of the endpoints and their security group. */
   readonly name: string;
+  /** ID of the AWS account. The endpoint of KMS accepts only its principals and keys. */
   readonly accountId: string;
+  /** AWS region, for example `eu-central-1`. */
   readonly region: string;
+  /** ID of the VPC. */
   readonly vpcId: string;
   /** Range of the VPC. All its addresses can use the endpoints. */
   readonly vpcCidr: string;
@@ -21,8 +24,8 @@ export interface VpcEndpointsProps {
    */
   readonly subnetIds: readonly string[];
   /**
-   * Whether the subnets reach the internet. Only without it, the API of EKS has an endpoint, because that endpoint hides the public addresses
-   * at which workloads verify the tokens of a cluster (aws/containers-roadmap#2038).
+   * Whether the subnets reach the internet. If not, the API of EKS gets an endpoint too. That endpoint hides the public addresses at which workloads
+   * verify the tokens of a cluster (aws/containers-roadmap#2038).
    */
   readonly internetAccess: boolean;
   /** Whether S3 and IAM have interface endpoints too, for pods that may connect to private addresses only. @default false */

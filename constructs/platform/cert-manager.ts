@@ -6,7 +6,9 @@ import { type LocatedChart, locatedChart } from './chart';
 import { ChartRelease } from './chart-release';
 
 export interface CertManagerProps {
+  /** The Helm chart `cert-manager`. */
   readonly chart: LocatedChart;
+  /** Existing namespace for its pods. */
   readonly namespace: string;
 }
 
@@ -16,7 +18,7 @@ const schema = z.strictObject({
 } satisfies PropSchemas<CertManagerProps>);
 
 /**
- * cert-manager. Its custom resource definitions outlive the release: deleting them would delete every certificate.
+ * Installs cert-manager. Its custom resource definitions outlive the release: deleting them would delete every certificate.
  *
  * @example
  * const chart = { repository: 'oci://quay.io/jetstack/charts', chart: 'cert-manager', version: 'v1.21.1' };

@@ -12,9 +12,9 @@ export interface Chart {
   readonly repository: string;
   readonly name: string;
   readonly version: string;
-  /** Images of its pods, by the value that has their `repository` and `tag`. @default - the chart's own */
+  /** Images of its pods. Each key is the path of the Helm value that has their `repository` and `tag`, such as `webhook.image`. @default - the chart's own */
   readonly images?: Readonly<Record<string, Image>>;
-  /** Whether the registry of an image has a value of its own, beside `repository`. @default false */
+  /** Whether the chart takes the registry of an image in a separate value, `registry`. @default false */
   readonly registryApart?: boolean;
 }
 
@@ -29,14 +29,15 @@ export interface ChartSource {
 
 /** A chart in the form that a Helm release takes. {@link locateChart} makes one. */
 export interface LocatedChart {
+  /** URL of the repository: `https://…` or `oci://…`. @default - none: `chart` is a path */
   readonly repository?: string;
   /** Name in the repository, or path of a directory or package. */
   readonly chart: string;
-  /** The Helm provider refuses a chart of any other version, also one from a folder. */
+  /** Exact version, such as `1.2.3`. The Helm provider refuses a chart of any other version, also one from a folder. */
   readonly version: string;
-  /** Images of its pods, by the value that has their `repository` and `tag`. @default - the chart's own */
+  /** Images of its pods. Each key is the path of the Helm value that has their `repository` and `tag`, such as `webhook.image`. @default - the chart's own */
   readonly images?: Readonly<Record<string, Image>>;
-  /** Whether the registry of an image has a value of its own, beside `repository`. @default false */
+  /** Whether the chart takes the registry of an image in a separate value, `registry`. @default false */
   readonly registryApart?: boolean;
   /** Values that are merged over those of the construct, as Helm merges a second file. @default - none */
   readonly values?: HelmValues;

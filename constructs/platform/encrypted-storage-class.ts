@@ -5,6 +5,7 @@ import { kmsKeyArn, kubernetesName } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
 
 export interface EncryptedStorageClassProps {
+  /** Name of the storage class. It cannot be `gp2`, which every EKS cluster has. */
   readonly name: string;
   /** KMS key that the EBS CSI driver has permission to use. @default - the account's default key for EBS */
   readonly kmsKeyArn?: string;

@@ -2,6 +2,7 @@
 export interface Image {
   /** Name with its registry, because admission policies approve registries. For example `docker.io/hashicorp/vault`. */
   readonly repository: string;
+  /** Tag of the image. */
   readonly tag: string;
 }
 

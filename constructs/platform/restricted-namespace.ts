@@ -10,17 +10,18 @@ import { surroundingsOf } from '../surroundings';
 
 /** Connections with other namespaces, or with addresses outside the cluster. */
 export interface Connections {
-  /** @default - none */
+  /** Names of the other namespaces. @default - none */
   readonly namespaces?: readonly string[];
-  /** Network policies apply before the address of a Service is translated to that of a pod. @default - none */
+  /** Address ranges. For a Service, include its own address: network policies apply before that is translated to the address of a pod. @default - none */
   readonly cidrs?: readonly string[];
   /** TCP ports. A Service needs the same port as its pods. */
   readonly ports: readonly number[];
 }
 
 export interface RestrictedNamespaceProps {
+  /** Name of the namespace. */
   readonly name: string;
-  /** Team that answers for what runs here. */
+  /** Team that is responsible for the namespace. It becomes the label `owner`. */
   readonly owner: string;
   /**
    * Kubernetes minor version, for example `1.35`. Pods are checked against the rules of that version until you raise it, so that an
@@ -34,11 +35,23 @@ export interface RestrictedNamespaceProps {
   /** What its pods may connect to, in addition to DNS. @default - nothing */
   readonly egress?: readonly Connections[];
   /**
-   * Whether its pods may use the host of their nodes, as agents do. The admission policies of the platform must allow it too. @default false
+   * Whether its pods may access the host of their nodes, as agents do. The Pod Security level is then `privileged`. The admission policies of the
+   * platform must allow it too.
+   *
+   * @default false
    */
   readonly hostAccess?: boolean;
-  /** The most that all pods together may request. It also allows 25 pods for each core, and no Service that opens a port of a node or a load balancer. @default - no limit */
-  readonly quota?: { readonly cpu: number; readonly memoryGiB: number };
+  /**
+   * Limits for all pods together. A quota also allows at most 25 pods for each core, and no Service of the type NodePort or LoadBalancer.
+   *
+   * @default - no limit
+   */
+  readonly quota?: {
+    /** CPU cores that the pods can request, 1 to 10000. */
+    readonly cpu: number;
+    /** Memory that the pods can use, 1 to 100000. */
+    readonly memoryGiB: number;
+  };
 }
 
 const labelValue = text(

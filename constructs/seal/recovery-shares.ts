@@ -9,10 +9,19 @@ import { accountId, kmsAlias, region, roleArn, roleNames, text } from '../format
 import { checkProps, instanceOf, newId, type PropSchemas } from '../props';
 
 export interface RecoverySharesProps {
+  /** ID of the AWS account. */
   readonly accountId: string;
+  /** AWS region of the secrets. */
   readonly region: string;
   /** Another region that keeps a copy of each share, and its provider. @default - no copies */
-  readonly recovery?: { readonly region: string; readonly provider: AwsProvider } | undefined;
+  readonly recovery?:
+    | {
+        /** AWS region of the copies. */
+        readonly region: string;
+        /** AWS provider for that region. */
+        readonly provider: AwsProvider;
+      }
+    | undefined;
   /** Alias of the keys that encrypt the shares, without `alias/`. Do not use the unseal key: its users could read shares. */
   readonly keyAlias: string;
   /** IAM role of the init ceremony. Only this role can write shares. */
@@ -23,14 +32,16 @@ export interface RecoverySharesProps {
    * @default - no role can delete the keys, and every role except `ciRoles` can change the policies
    */
   readonly breakGlassRoleArn?: string;
-  /** Names of the roles that CI has or creates, for example `shop-*`. @default - none */
+  /** Pattern for the names of the roles that CI has or creates, for example `shop-*`. @default - none */
   readonly ciRoles?: string;
   /** Holders by name. Each has a secret, and an existing IAM role that can read this secret only. */
   readonly holders: Readonly<Record<string, Holder>>;
 }
 
 interface Holder {
+  /** Name of the secret in Secrets Manager. */
   readonly secretName: string;
+  /** The only IAM role that can read the secret. Each holder needs a different one. */
   readonly readerRoleArn: string;
   /** Tags of the secret. @default - none */
   readonly tags?: Readonly<Record<string, string>>;

@@ -29,15 +29,15 @@ const schema = z.strictObject({
 /**
  * The KMS key that unseals Vault.
  *
- * Without this key, all data of Vault is lost, because recovery shares cannot unseal Vault. Terraform refuses to replace the key, and KMS
- * waits 30 days before it deletes it. Terraform would still delete a key that is removed from the program, or gets another logical ID.
- * `strongroom check` prevents this.
+ * Without this key, all data of Vault is lost, because recovery shares cannot unseal Vault. Terraform refuses to replace the key. It would still
+ * delete a key that is removed from the program, or gets another logical ID, with a waiting period of 30 days. `strongroom check` prevents this.
  *
  * @see https://developer.hashicorp.com/vault/docs/concepts/seal#recovery-key
  * @example
  * new UnsealKey(scope, 'seal', { accountId, alias: 'vault' });
  */
 export class UnsealKey extends Construct {
+  /** ARN of the key. */
   readonly arn: string;
 
   constructor(scope: Construct, id: string, props: UnsealKeyProps) {

@@ -31,10 +31,11 @@ import { jobFolders, objectsScript, savedObjects, saveScript, uploadScript } fro
 export interface SnapshotJobProps {
   /** Namespace of Vault. */
   readonly namespace: string;
-  /** Schedule in UTC, as five cron fields: minute, hour, day, month and weekday. */
+  /** Schedule in UTC, as five cron fields, for example `0 1,13 * * *`. Ranges and names are not possible. */
   readonly schedule: string;
   /** Name of the bucket for snapshots. */
   readonly bucket: string;
+  /** ARN of that bucket. */
   readonly bucketArn: string;
   /** Key that encrypts the bucket. */
   readonly keyArn: string;
@@ -46,13 +47,13 @@ export interface SnapshotJobProps {
   readonly roleName: string;
   /** The cluster's OpenID Connect provider. */
   readonly oidcProvider: OidcProvider;
-  /** Blocks that the job may call by HTTPS, with the addresses of S3, STS and the API server. @default - all addresses */
+  /** Ranges that the job may call by HTTPS. They must have the addresses of S3, STS and the API server. @default - all addresses */
   readonly httpsCidrs?: readonly string[];
   /** Image with `vault` and a shell. */
   readonly vaultImage: string;
   /** Image with `aws` and a shell. */
   readonly awsImage: string;
-  /** Memory for the snapshot, which is never written to a disk. */
+  /** Memory for the snapshot, which is never written to a disk: 128 to 65536. */
   readonly memoryMiB: number;
   /** Whether to also save the applications of Argo CD, ExternalSecrets and namespaces. @default false */
   readonly gitops?: boolean;

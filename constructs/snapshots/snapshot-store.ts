@@ -41,13 +41,15 @@ const schema = z
   });
 
 /**
- * Buckets for snapshots of Vault, and for other backups. Nobody can delete one early, and a second region can have copies.
+ * Buckets for snapshots of Vault, and for other backups. Each object is locked against deletion, and a second region can have copies.
  *
  * @example
  * new SnapshotStore(scope, 'snapshots', { accountId, name: 'acme-vault-snapshots', retentionDays: 30, lock: 'GOVERNANCE' });
  */
 export class SnapshotStore extends Construct {
+  /** ARN of the bucket. */
   readonly bucketArn: string;
+  /** ARN of the key that encrypts the bucket. */
   readonly keyArn: string;
 
   constructor(scope: Construct, id: string, props: SnapshotStoreProps) {

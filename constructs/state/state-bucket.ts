@@ -7,6 +7,7 @@ import { accountId, bucketName, kmsAlias, roleArn, roleNames, text } from '../fo
 import { checkProps, newId, type PropSchemas } from '../props';
 
 export interface StateBucketProps {
+  /** ID of the AWS account. */
   readonly accountId: string;
   /** Name of the bucket. It is unique in all of AWS. */
   readonly name: string;
@@ -14,9 +15,9 @@ export interface StateBucketProps {
   readonly keyAlias: string;
   /** The only role that can delete states and their versions, and disable or delete the key. @default - no role can */
   readonly breakGlassRoleArn?: string;
-  /** What CI cannot do, whatever the policies of its roles allow. @default - there is no CI */
+  /** Limits for CI, which apply whatever the policies of its roles allow. @default - none */
   readonly ci?: {
-    /** Names of its roles, and of those that it creates. `*` matches any text. They cannot change how the bucket is protected. */
+    /** Pattern for the names of the roles that CI has or creates, such as `shop-*`. They cannot change how the bucket is protected. */
     readonly roles: string;
     /** Object key of a state that they can only read. An administrator applies it, with more permissions than theirs. */
     readonly readOnlyState: string;
@@ -44,6 +45,7 @@ const schema = z.strictObject({
  * new StateBucket(scope, 'states', { accountId, name: 'acme-terraform-states', keyAlias: 'terraform-states' });
  */
 export class StateBucket extends Construct {
+  /** ARN of the key that encrypts the states. */
   readonly keyArn: string;
 
   constructor(scope: Construct, id: string, props: StateBucketProps) {

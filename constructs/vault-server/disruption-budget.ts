@@ -4,6 +4,7 @@ import { namespace } from '../formats';
 import { CustomResources, defineKind } from '../platform/custom-resources';
 import { checkProps, newId } from '../props';
 import { podLabels } from './names';
+import type { VaultServerProps } from './vault-server-props';
 
 const schema = z.strictObject({ namespace });
 
@@ -28,7 +29,7 @@ const podDisruptionBudget = defineKind(
  * new DisruptionBudget(scope, 'budget', { namespace: 'vault' });
  */
 export class DisruptionBudget extends Construct {
-  constructor(scope: Construct, id: string, props: { readonly namespace: string }) {
+  constructor(scope: Construct, id: string, props: Pick<VaultServerProps, 'namespace'>) {
     super(scope, newId(scope, id));
     checkProps(this, schema, props);
     new CustomResources(this, 'Resources', {

@@ -8,6 +8,7 @@ import { loadBalancerPort, podLabels } from './names';
 export interface InternalLoadBalancerProps {
   /** Name of the load balancer in AWS. */
   readonly name: string;
+  /** Namespace of Vault. */
   readonly namespace: string;
   /**
    * IDs of the subnets, or values of their tag `Name`, one for each zone. Choose subnets without pods: network policies identify the load balancer by

@@ -8,11 +8,13 @@ import { checkProps, newId, type PropSchemas } from '../props';
 import { listenerNames, nodeCount, vaultClusterName } from './names';
 
 export interface ListenerCertificateProps {
+  /** Namespace of Vault. */
   readonly namespace: string;
   /** Part of the CA's name, to distinguish it from the CAs of other clusters. */
   readonly clusterName: string;
+  /** Number of Vault servers. The certificate has the name of each. */
   readonly nodes: 3 | 5;
-  /** Name of the load balancer. @default - there is none */
+  /** DNS name of the load balancer. @default - none */
   readonly hostname?: string;
 }
 

@@ -10,6 +10,7 @@ import { checkProps, newId, type PropSchemas } from '../props';
 import { caSource, jobContainerSecurity, jobPod } from './job-pod';
 
 export interface PublishedCaProps {
+  /** Namespace of Vault. */
   readonly namespace: string;
   /** Image that contains `/bin/kubectl`. It needs no shell. */
   readonly kubectlImage: string;

@@ -20,10 +20,10 @@ const objectPaths = z.array(
  * It applies to the resources in the stack of `scope` that have one of the paths. `strongroom apply` refuses to change an object while it
  * imports it. After the first apply, the call has no effect.
  *
- * @param paths Paths of the objects in Vault's API. @default - none: Terraform creates all
+ * @param paths Paths of the objects in Vault's API. Without them, nothing is imported.
  * @example
- * new KvEngine(this, 'kv', { path: 'shop' });
- * adopt(this, ['sys/mounts/shop', 'shop/config']);
+ * new KvEngine(scope, 'kv', { path: 'shop' });
+ * adopt(scope, ['sys/mounts/shop', 'shop/config']);
  */
 export function adopt(scope: IConstruct, paths: readonly string[] = []): void {
   checkArgument('adopt', 'scope', instanceOf(Construct, 'a construct'), scope);

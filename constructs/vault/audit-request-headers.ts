@@ -15,14 +15,15 @@ const schema = z.strictObject({
 });
 
 /**
- * Request headers in the audit log, to find a request in the log of its client. Vault writes them in plain text, and `user-agent` and
- * `x-correlation-id` without this construct.
+ * Adds request headers to the audit log in plain text, so that you can find a request in the log of its client. Vault logs `user-agent` and
+ * `x-correlation-id` anyway.
  *
  * @see https://developer.hashicorp.com/vault/api-docs/system/config-auditing
  * @example
  * new AuditRequestHeaders(scope, 'headers', ['x-request-id']);
  */
 export class AuditRequestHeaders extends Construct {
+  /** @param names Names of the headers, in lower case. A name that suggests a secret, such as `authorization`, is refused. */
   constructor(scope: Construct, id: string, names: readonly string[]) {
     super(scope, newId(scope, id));
     checkProps(this, schema, { names });

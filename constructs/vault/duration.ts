@@ -9,18 +9,22 @@ import { UserError } from '../user-error';
  * kv.secret('session', { fields: { key: random(32) }, rotation: Duration.days(30) });
  */
 export class Duration {
+  /** Returns a duration of `amount` seconds. */
   static seconds(amount: number): Duration {
     return new Duration(amount, 1, 'seconds');
   }
 
+  /** Returns a duration of `amount` minutes. */
   static minutes(amount: number): Duration {
     return new Duration(amount, 60, 'minutes');
   }
 
+  /** Returns a duration of `amount` hours. */
   static hours(amount: number): Duration {
     return new Duration(amount, 3600, 'hours');
   }
 
+  /** Returns a duration of `amount` days, of 24 hours each. */
   static days(amount: number): Duration {
     return new Duration(amount, 86_400, 'days');
   }
@@ -41,6 +45,7 @@ export class Duration {
     }
   }
 
+  /** Returns the length in seconds. */
   toSeconds(): number {
     return this.total;
   }

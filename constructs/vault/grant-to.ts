@@ -10,7 +10,7 @@ export class GrantTo<Receiver> implements ITerraformDependable, IDependable {
 
   constructor(
     readonly principal: Receiver,
-    /** What the access is to: a secret, a role, a key. */
+    /** The construct that the rule gives access to, such as a secret, a role or a key. */
     readonly from: IConstruct,
     /** The rule in its normal form. */
     readonly rule: PolicyRule,

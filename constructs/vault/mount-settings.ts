@@ -8,8 +8,10 @@ export interface MountProps {
   /** Text that Vault shows beside the mount. @default - none */
   readonly description?: string;
   /**
-   * Whether settings that were made outside the program stay, such as `local` and the headers of `vault secrets tune`. Lease times and
-   * the keys of audit logs stay in any case. @default false
+   * Whether Terraform keeps settings that were made outside the program, such as `local` and the headers of `vault secrets tune`. It always keeps
+   * lease times, and the keys that audit logs do not hash.
+   *
+   * @default false
    */
   readonly keepTuning?: boolean;
 }

@@ -6,9 +6,9 @@ import { checkProps, type PropSchemas } from '../props';
 import { newName } from './arguments';
 
 export interface PasswordPolicyProps {
-  /** Characters of a password. At most 100, and enough for 128 bits of entropy. */
+  /** Number of characters of a password: at most 100, and enough for 128 bits of entropy. With the default characters, that is at least 22. */
   readonly length: number;
-  /** Sets of characters. Each password has at least one character of each. @default - lower case, upper case and digits */
+  /** Sets of characters, such as `'0123456789'`. Each password has at least one character of each set. @default - lower case, upper case and digits */
   readonly characters?: readonly string[];
 }
 
@@ -44,7 +44,7 @@ const schema = z
  */
 export class PasswordPolicy extends Construct {
   readonly policyName: string;
-  /** For resources that must wait for the policy. */
+  /** The Terraform resource, for `dependsOn`. */
   readonly resource: PasswordPolicyResource;
 
   constructor(scope: Construct, name: string, props: PasswordPolicyProps) {

@@ -51,8 +51,8 @@ const rule = z.strictObject({
 } satisfies PropSchemas<GrantedRule>);
 
 /**
- * A rule that one call added to the policy of a principal. Resources that need the access can wait for it, with `dependsOn` or
- * `node.addDependency`.
+ * A rule in the policy of a principal. The `grant…` methods return it: do not create one yourself. Resources that need the access can wait for it,
+ * with `dependsOn` or `node.addDependency`.
  *
  * @example
  * const grant = kv.secret('stripe', { fields: { api_key: asked } }).grantRead(workload);
@@ -105,6 +105,7 @@ export class Principal extends Construct {
    * Adds a rule to the policy. Prefer the `grant…` methods of engines, which know the paths. The same rule again changes nothing.
    *
    * @param from What the access is to, such as an engine. It must be in the same stack, because the policy is in the state of this one.
+   * @param capabilities `create`, `read`, `update`, `patch`, `delete`, `list`, `sudo`, `subscribe` or `recover`.
    * @throws when the path is denied to this principal, or granted with limits on parameters or wrapping.
    */
   allow(from: IConstruct, path: string, ...capabilities: readonly Capability[]): Grant {
@@ -155,7 +156,10 @@ export class Principal extends Construct {
     return [this.allow(this, 'auth/token/renew-self', 'update'), this.allow(this, 'auth/token/lookup-self', 'read')];
   }
 
-  /** Accepts likely mistakes of these kinds in the policy, which the synthesis refuses otherwise. For a policy that was in use before. */
+  /**
+   * Accepts findings of these kinds in the policy, such as `dead-rule`. The synthesis refuses them otherwise, and `strongroom acl lint` prints their
+   * IDs. Use it for a policy that Vault had before.
+   */
   accept(...findings: readonly LintId[]): void {
     checkArgument(this, 'findings', z.array(z.enum(lintIds)), findings);
     for (const one of findings) this.accepted.add(one);

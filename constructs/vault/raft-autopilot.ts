@@ -11,8 +11,7 @@ export interface RaftAutopilotProps {
 const schema = z.strictObject({ nodes: z.literal([3, 5]) } satisfies PropSchemas<RaftAutopilotProps>);
 
 /**
- * Removes nodes that no longer exist from the Raft cluster. A node is removed after a day without contact, if the others are still as many
- * as the cluster should have.
+ * Removes nodes that no longer exist from the Raft cluster. A node is removed after a day without contact, if at least `nodes` voters remain.
  *
  * @see https://developer.hashicorp.com/vault/docs/concepts/integrated-storage/autopilot
  * @example

@@ -7,7 +7,7 @@ import { text } from '../formats';
 import { checkProps, newId, type PropSchemas } from '../props';
 
 export interface RateLimitsProps {
-  /** Requests of one client, on all paths together. @default 500 */
+  /** Requests of one client on all paths together, except `logins`: 1 to 1000000. @default 500 */
   readonly requestsPerSecond?: number;
   /**
    * Paths that clients use without a token, for example `auth/kubernetes/login`. A `*` at the end covers all paths below.

@@ -34,7 +34,8 @@ export function stackOfVariable(scope: Construct, name: string): TerraformStack 
  * A secret that Terraform sends to Vault and does not store: an ephemeral variable for write-only arguments such as `password_wo`.
  * Terraform refuses any other use.
  *
- * Supply it with `TF_VAR_<name>` at apply. It is null otherwise, so that a plan needs no secret. An apply without it must fail.
+ * Supply it with `TF_VAR_<name>` at apply. It is null otherwise, so that a plan needs no secret. `strongroom apply` refuses a plan that would send
+ * the value without it.
  *
  * @see https://developer.hashicorp.com/terraform/language/manage-sensitive-data/write-only
  * @example

@@ -10,15 +10,21 @@ import type { TokenLifetime } from './auth/token-lifetime';
 import { Principal } from './principal';
 
 export interface WorkloadProps extends Omit<LoginProps, 'id'> {
+  /** Kubernetes namespace of its pods. */
   readonly namespace: string;
-  /** Service account of its pods. No other workload can have the same. */
+  /** Service account of its pods. It cannot be `default`, or that of another workload. */
   readonly serviceAccount: string;
-  /** Deployment that runs it, in the same namespace. @default - the name of the service account */
+  /** Name of the Kubernetes Deployment that runs it, in the same namespace. @default - the name of the service account */
   readonly deployment?: string;
-  /** @default - the auth method that all tenants share, at `auth/kubernetes` */
+  /**
+   * Auth method that gets the role. An {@link ExistingAuth} of the type `kubernetes` works too.
+   *
+   * @default - the one that all tenants share: `auth/kubernetes`, or `existing.vault.kubernetesAuth`
+   */
   readonly auth?: KubernetesAuth;
   /**
-   * Application of Argo CD that has the Kubernetes objects of this workload, in `manifests/`. It is unique in an environment.
+   * Name of the Argo CD application that deploys the Kubernetes objects of this workload, from `manifests/`. It is unique in an environment.
+   *
    * @default - Terraform applies the objects
    */
   readonly argoApplication?: string;

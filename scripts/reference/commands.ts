@@ -6,7 +6,9 @@ import { root } from './source';
 export function commandsPage(): string {
   const commands = leavesOf(commandLine());
   return page('Reference: commands', [
-    'Run them in any folder of a project. Each prints the same with `--help`.',
+    'Run them with `npx`, in any folder of a project. Each prints its section with `--help`.',
+    'A command exits with 0 if it succeeds, and with 1 after an error. Its section names any other exit code. ' +
+      'An argument in `<>` is required, one in `[]` is optional, and one with `...` takes several values.',
     contents(commands.map(nameOf)),
     ...commands.flatMap(sectionOf),
   ]);
@@ -33,10 +35,16 @@ function sectionOf(command: Command): readonly string[] {
   ];
 }
 
-function meaningOf({ description, defaultValue, defaultValueDescription }: Argument | Option): string {
-  if (defaultValueDescription) return `${description} (default: ${defaultValueDescription})`;
-  if (typeof defaultValue !== 'string') return description;
-  return `${description} (default: ${code(defaultValue.replace(`${root}/`, ''))})`;
+function meaningOf(parameter: Argument | Option): string {
+  const { description, argChoices, defaultValue, defaultValueDescription } = parameter;
+  const shownDefault =
+    defaultValueDescription ?? (typeof defaultValue === 'string' && code(defaultValue.replace(`${root}/`, '')));
+  const notes = [
+    'mandatory' in parameter && parameter.mandatory && '**required**',
+    argChoices && `one of ${argChoices.map(code).join(', ')}`,
+    shownDefault && `default: ${shownDefault}`,
+  ].filter(Boolean);
+  return notes.length > 0 ? `${description} (${notes.join('; ')})` : description;
 }
 
 /** Returns what a command's help has below the options, such as its example. */

@@ -1,11 +1,13 @@
 import ts from 'typescript';
 import { code, table } from './markdown';
-import { docstringOf, type Source } from './source';
+import { docstringOf, notesOf, type Source } from './source';
 
 /** Returns a table of all fields of a type. Fields of objects without a name follow their parent, as `network.cidr`. */
 export function fieldTable(source: Source, type: ts.Type, head = 'field'): string {
   return table([head, 'type', 'default', 'meaning'], rowsOf(source, type, '', []));
 }
+
+const WHOLE = ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
 
 type Row = readonly string[];
 
@@ -25,9 +27,10 @@ function rowsOf(source: Source, type: ts.Type, prefix: string, parents: readonly
     const given = everywhere && !(field.flags & ts.SymbolFlags.Optional) ? '**required**' : defaultOf(field);
     const tag = docstring.tag('default');
     const shownDefault = tag === undefined ? given : tag.startsWith('- ') ? tag.slice(2) : code(tag);
+    const meaning = [docstring.text, ...notesOf(docstring)].join(' ');
     const inner = parents.includes(own) ? [] : innerObjects(checker, own, name);
     return [
-      [code(name), code(writtenType(field, own) ?? typeName(checker, own)), shownDefault, docstring.text],
+      [code(name), code(writtenType(field, own) ?? typeName(checker, own)), shownDefault, meaning],
       ...inner.flatMap(([object, path]) => rowsOf(source, object, `${path}.`, [...parents, own])),
     ];
   });
@@ -67,7 +70,7 @@ function defaultOf({ declarations: [declaration] = [] }: ts.Symbol): string {
 }
 
 /** Whether a type is data whose fields belong in the table. Classes have sections of their own. */
-function isData(checker: ts.TypeChecker, type: ts.Type): boolean {
+export function isData(checker: ts.TypeChecker, type: ts.Type): boolean {
   if (type.isIntersection()) return type.types.every((one) => isData(checker, one));
   if (!(type.flags & ts.TypeFlags.Object) || checker.isArrayLikeType(type)) return false;
   const fields = type.getProperties();
@@ -84,7 +87,14 @@ function elementOf(checker: ts.TypeChecker, type: ts.Type): readonly [ts.Type, s
   return value && [value, '.<name>'];
 }
 
+/** Whether a type has lists of itself, as a JSON value has. */
+const isRecursive = (checker: ts.TypeChecker, type: ts.Type): boolean =>
+  type.isUnion() && type.types.some((one) => elementOf(checker, one)?.[0] === type);
+
 function innerObjects(checker: ts.TypeChecker, type: ts.Type, path: string): readonly (readonly [ts.Type, string])[] {
+  if (isRecursive(checker, type)) return [];
+  // A field that only some of these alternatives have is not required.
+  if (type.isUnion() && type.types.every((one) => isData(checker, one))) return [[type, path]];
   if (type.isUnion()) return type.types.flatMap((one) => innerObjects(checker, one, path));
   const element = elementOf(checker, type);
   if (element) return innerObjects(checker, element[0], path + element[1]);
@@ -94,7 +104,7 @@ function innerObjects(checker: ts.TypeChecker, type: ts.Type, path: string): rea
 /** Returns a type as TypeScript writes it, with `object` for those whose fields follow. */
 function typeName(checker: ts.TypeChecker, type: ts.Type): string {
   if (type.flags & ts.TypeFlags.Boolean) return 'boolean';
-  if (type.isUnion()) {
+  if (type.isUnion() && !isRecursive(checker, type)) {
     const names = [...new Set(type.types.map((one) => typeName(checker, one)))].filter((one) => one !== 'undefined');
     // The checker orders alternatives by when it has first seen them.
     const sorted = names.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
@@ -106,5 +116,5 @@ function typeName(checker: ts.TypeChecker, type: ts.Type): string {
     const inner = typeName(checker, element[0]);
     return element[1] === '[]' ? `${inner.includes(' ') ? `(${inner})` : inner}[]` : `Record<string, ${inner}>`;
   }
-  return isData(checker, type) ? 'object' : checker.typeToString(type).replaceAll('"', "'");
+  return isData(checker, type) ? 'object' : checker.typeToString(type, undefined, WHOLE).replaceAll('"', "'");
 }

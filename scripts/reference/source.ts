@@ -59,17 +59,31 @@ export interface Docstring {
   readonly text: string;
   /** Returns the text after a tag such as `default`. */
   tag(name: string): string | undefined;
+  /** Returns the text after each tag of a name, such as `param`. */
+  tags(name: string): readonly string[];
 }
 
-export function docstringOf({ checker }: Source, symbol: ts.Symbol): Docstring {
+/** Returns the prop that a field of a schema is for, if the schema says `satisfies PropSchemas<…>`. The prop has the docstring. */
+function propOf(checker: ts.TypeChecker, { declarations: [declaration] = [], name }: ts.Symbol): ts.Symbol | undefined {
+  const around = declaration && ts.isObjectLiteralElementLike(declaration) ? declaration.parent.parent : undefined;
+  return around && ts.isSatisfiesExpression(around)
+    ? checker.getTypeFromTypeNode(around.type).getProperty(name)
+    : undefined;
+}
+
+export function docstringOf({ checker }: Source, given: ts.Symbol): Docstring {
+  const symbol = propOf(checker, given) ?? given;
   const plain = (parts?: ts.SymbolDisplayPart[]) =>
     ts.displayPartsToString(parts).replace(/\{@link ([^}]+?) ?\}/g, '`$1`');
-  const tags = symbol.getJsDocTags(checker);
-  return {
-    text: plain(symbol.getDocumentationComment(checker)),
-    tag(name) {
-      const found = tags.find((one) => one.name === name);
-      return found && plain(found.text).trim();
-    },
-  };
+  const all = symbol.getJsDocTags(checker);
+  const tags = (name: string) => all.filter((one) => one.name === name).map(({ text }) => plain(text).trim());
+  return { text: plain(symbol.getDocumentationComment(checker)), tag: (name) => tags(name)[0], tags };
+}
+
+/** Returns what a docstring says about parameters and errors, as sentences. */
+export function notesOf({ tags }: Docstring): readonly string[] {
+  return [
+    ...tags('param').map((text) => text.replace(/^(\w+)\s+/, '`$1`: ')),
+    ...tags('throws').map((text) => `Throws ${text.replace(/^UserError/, 'a `UserError`').replace(/\.?$/, '.')}`),
+  ];
 }

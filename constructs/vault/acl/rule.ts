@@ -29,17 +29,23 @@ export type ParameterLimits = Readonly<Record<string, readonly ParameterValue[]>
 export interface PolicyRule {
   /** Path, with `*` at its end for a prefix, or `+` for any one segment. */
   readonly path: string;
-  /** An empty list is valid. It hides rules on less specific paths. */
+  /** Capabilities, or `['deny']`. Vault also accepts an empty list, which hides rules on less specific paths, but a grant needs at least one. */
   readonly capabilities: readonly Capability[] | readonly ['deny'];
+  /** Text of the field `comment` in the policy. @default - none */
   readonly comment?: string;
-  /** @default - all parameters */
+  /**
+   * Parameters that a request can have, each with its allowed values. `[]` allows any value, and the name `*` stands for all others.
+   *
+   * @default - all parameters
+   */
   readonly allowedParameters?: ParameterLimits;
+  /** Parameters that a request cannot have, each with its denied values. `[]` denies any value. @default - none */
   readonly deniedParameters?: ParameterLimits;
-  /** Requests must have these parameters, in lower case. */
+  /** Parameters that a request must have, in lower case. @default - none */
   readonly requiredParameters?: readonly string[];
-  /** Whole milliseconds, as a fraction of seconds. @default - responses need no wrapping */
+  /** Shortest TTL of the response wrapping that a request must ask for, in seconds with at most three decimals. @default - no minimum */
   readonly minWrappingTtlSeconds?: number;
-  /** Whole milliseconds, as a fraction of seconds. @default - any */
+  /** Longest TTL of the response wrapping that a request must ask for, in seconds with at most three decimals. @default - no maximum */
   readonly maxWrappingTtlSeconds?: number;
   readonly subscribeEventTypes?: readonly string[];
   /** For Vault Enterprise. Kept, but not evaluated. */

@@ -13,7 +13,7 @@ export interface AppRoleAuthProps extends MountProps {
 const schema = z.strictObject({ path: authPath, ...mountSchemas } satisfies PropSchemas<AppRoleAuthProps>);
 
 /**
- * Logins of machines without an identity of their own, with a secret that someone hands to them. Use it as the last resort.
+ * An auth method for machines without an identity of their own. They log in with a secret that someone hands to them. Use it as the last resort.
  *
  * @example
  * const auth = new AppRoleAuth(scope, 'approle', { path: 'shop/approle' });

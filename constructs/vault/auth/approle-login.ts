@@ -10,8 +10,9 @@ import { authOf } from './existing-auth';
 import { Login, type LoginProps, loginSchemas } from './login';
 
 export interface AppRoleLoginProps extends LoginProps {
+  /** Auth method that gets the role. An {@link ExistingAuth} of the type `approle` works too. */
   readonly auth: AppRoleAuth;
-  /** Time in which a secret ID can be used. It works once. */
+  /** Time in which a secret ID can be used, at most 24 hours. It works once. */
   readonly secretIdTtl: Duration;
   /** Networks of the clients, as Vault sees them. Neither secret IDs nor tokens work from elsewhere. */
   readonly cidrs: readonly string[];
@@ -55,8 +56,8 @@ export class AppRoleLogin extends Login {
   }
 
   /**
-   * Lets `principal` start clients of this login: `role-id` read, and `secret-id` update with a wrapped response. The wrapping token
-   * opens once and within 90 seconds, so whoever carries it never sees the secret ID.
+   * Lets `principal` get the credentials for clients of this login: `role-id` read, and `secret-id` update with a wrapped response. The wrapping
+   * token opens once and within 90 seconds, so whoever carries it never sees the secret ID.
    */
   grantHandOut(principal: Principal): readonly Grant[] {
     const role = `auth/${this.auth.path}/role/${this.role}`;

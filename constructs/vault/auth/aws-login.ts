@@ -9,6 +9,7 @@ import { authOf } from './existing-auth';
 import { Login, type LoginProps, loginSchemas } from './login';
 
 export interface AwsLoginProps extends LoginProps {
+  /** Auth method that gets the role. An {@link ExistingAuth} of the type `aws` works too. */
   readonly auth: AwsAuth;
   /** ARNs of IAM roles with their paths, in the account of Vault. Each role must exist when this login is applied. */
   readonly iamRoles: readonly string[];

@@ -23,8 +23,8 @@ const schema = z.strictObject({
  * The plan fails if Vault has no auth method at the path.
  *
  * @example
- * const auth = new ExistingAuth(this, 'cluster', { path: 'k8s/eu', type: 'kubernetes' });
- * new Workload(this, 'shop-checkout', { auth, namespace: 'shop', serviceAccount: 'checkout' }).allowOwnToken();
+ * const auth = new ExistingAuth(scope, 'cluster', { path: 'k8s/eu', type: 'kubernetes' });
+ * new Workload(scope, 'shop-checkout', { auth, namespace: 'shop', serviceAccount: 'checkout' }).allowOwnToken();
  */
 export class ExistingAuth extends AuthMethod {
   readonly type: string;

@@ -7,11 +7,11 @@ import { claim, JobLogin, type JobLoginProps, jobLoginSchemas } from './job-logi
 export interface GithubActionsLoginProps extends JobLoginProps {
   /** ID of the repository: `gh api repos/OWNER/NAME --jq .id`. */
   readonly repositoryId: string;
-  /** Branch or tag that runs the job, for example `refs/heads/main`. */
+  /** Branch or tag that runs the job, in full, for example `refs/heads/main`. @default - any */
   readonly ref?: string;
-  /** GitHub environment that the job deploys to. Its protection rules decide who can deploy. */
+  /** GitHub environment that the job deploys to. Its protection rules decide who can deploy. @default - any */
   readonly environment?: string;
-  /** Workflows that can define the job, for example `example/ci/.github/workflows/plan.yml@refs/heads/main`. */
+  /** Workflows that can define the job, for example `example/ci/.github/workflows/plan.yml@refs/heads/main`. @default - any */
   readonly workflowRefs?: readonly string[];
 }
 
@@ -41,8 +41,8 @@ const schema = z
   });
 
 /**
- * Lets jobs of one GitHub repository log in as `principal`. The token must match every prop that is given. A repository alone is not
- * enough, because everyone who can push a branch can write a workflow.
+ * Lets jobs of one GitHub repository log in as `principal`. The token must match every prop that is given. Give at least one of `ref`, `environment`
+ * and `workflowRefs`, because everyone who can push a branch can write a workflow.
  *
  * @see https://docs.github.com/en/actions/reference/security/oidc#oidc-token-claims
  * @example

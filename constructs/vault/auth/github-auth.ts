@@ -36,8 +36,8 @@ const schema = z.strictObject({
 } satisfies PropSchemas<GithubAuthProps>);
 
 /**
- * Logins of people with personal access tokens of GitHub. These tokens live long and leak easily, so prefer {@link OidcAuth}. Any token with
- * the scope `read:org` is a login, also one that its owner gave to another service.
+ * Logins of people with personal access tokens of GitHub. These tokens live long and leak easily, so prefer {@link OidcAuth}. Every token with the
+ * scope `read:org` can log in, also one that its owner gave to another service.
  *
  * @see https://developer.hashicorp.com/vault/docs/auth/github
  * @example

@@ -10,6 +10,7 @@ import { aPrincipal, type Principal } from '../principal';
 import { GithubAuth } from './github-auth';
 
 export interface GithubTeamLoginProps {
+  /** Auth method of the organization that has the team. */
   readonly auth: GithubAuth;
   /** Slug of the team, as in the address of its page. */
   readonly team: string;

@@ -23,7 +23,7 @@ const schema = z.strictObject({
 } satisfies PropSchemas<GitlabLoginProps>);
 
 /**
- * Lets jobs of one GitLab project log in as `principal`, on a protected branch or tag. On any other, everyone who can push can change the
+ * Lets jobs of one GitLab project log in as `principal`, on a protected branch or tag. On an unprotected one, everyone who can push can change the
  * pipeline. An environment must be protected as well, so that someone approves each deployment.
  *
  * @see https://docs.gitlab.com/ci/secrets/id_token_authentication/#token-payload

@@ -11,10 +11,11 @@ import { Login, type LoginProps, loginSchemas } from './login';
 import type { TokenLifetime } from './token-lifetime';
 
 export interface JobLoginProps extends LoginProps {
+  /** Auth method that gets the role. An {@link ExistingAuth} of the type `jwt` or `oidc` works too. */
   readonly auth: JwtAuth;
   /** Audience of the job's token. Use one that only this Vault has, such as its address, so that no other service can log in with it. */
   readonly audience: string;
-  /** Lifetime of the tokens. @default - 15 minutes, renewable up to an hour */
+  /** Lifetime of the tokens. If you set it, its own defaults apply, which are longer. @default - 15 minutes, renewable up to an hour */
   readonly token?: TokenLifetime;
 }
 

@@ -11,11 +11,15 @@ import { KubernetesAuth, sharedAuthOf } from './kubernetes-auth';
 import { Login, type LoginProps, loginSchemas } from './login';
 
 export interface KubernetesLoginProps extends LoginProps {
-  /** @default - the auth method that all tenants share, at `auth/kubernetes` */
+  /**
+   * Auth method that gets the role. An {@link ExistingAuth} of the type `kubernetes` works too.
+   *
+   * @default - the one that all tenants share: `auth/kubernetes`, or `existing.vault.kubernetesAuth`
+   */
   readonly auth?: KubernetesAuth;
   /** Namespaces of the service accounts. */
   readonly namespaces: readonly string[];
-  /** Names of the service accounts. Each can log in from each of the namespaces. */
+  /** Names of the service accounts, except `default`. Each can log in from each of the namespaces. */
   readonly serviceAccounts: readonly string[];
   /** Audience of the pod's token. @default 'vault' */
   readonly audience?: string;
@@ -35,8 +39,8 @@ const schema = z.strictObject({
 } satisfies PropSchemas<KubernetesLoginProps>);
 
 /**
- * Lets Kubernetes service accounts log in as `principal`. For a single account, use a {@link Workload} instead. Vault identifies an account by its UID. If an account is deleted and created
- * again with the same name, it is a new identity.
+ * Lets Kubernetes service accounts log in as `principal`. For a single account, use a {@link Workload} instead. Vault identifies an account by its
+ * UID. If an account is deleted and created again with the same name, it is a new identity.
  *
  * @see https://developer.hashicorp.com/vault/api-docs/auth/kubernetes#create-update-role
  * @example

@@ -10,7 +10,7 @@ import type { AuthMethod } from './auth-method';
 import { lifetimeSchema, type TokenArguments, type TokenLifetime, tokenLifetime } from './token-lifetime';
 
 export interface LoginProps {
-  /** Construct ID. Give one if a principal has two logins of a kind. @default - the kind, such as `Kubernetes` */
+  /** Construct ID. Give one if a principal has two logins of the same class. @default - the name of the class without `Login` */
   readonly id?: string;
   /** Name of the role, which the client sends. @default - the name of the principal */
   readonly role?: string;

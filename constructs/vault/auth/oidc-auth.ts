@@ -10,7 +10,7 @@ import { AuthMethod, authPath } from './auth-method';
 import { tokenLifetime } from './token-lifetime';
 
 export interface OidcAuthProps {
-  /** Mount path, without `auth/` in front. @default 'oidc', which Vault's login page tries first */
+  /** Mount path, without `auth/` in front. Vault's login page tries `oidc` first. @default 'oidc' */
   readonly path?: string;
   /** Issuer of the identity provider. It must support OpenID discovery, which Vault uses at apply. */
   readonly discoveryUrl: string;
@@ -38,11 +38,12 @@ const schema = z.strictObject({
 } satisfies PropSchemas<OidcAuthProps>);
 
 /**
- * Logins of people with the browser. There is one role, because the groups of a person define the access.
+ * An auth method with which people log in through their browser, by single sign-on. There is one role, because the groups of a person define the
+ * access.
  *
- * `strongroom seed` writes the client ID and client secret of the identity provider, because Terraform would store them in its state.
- * Terraform ignores both. Vault only accepts the configuration as a whole. If you change another argument, the update lacks the secret,
- * and Vault refuses it without losing anything. Write the whole configuration by hand, and the next plan is empty.
+ * `strongroom seed` writes the client ID and client secret of the identity provider, because Terraform would store them in its state. Terraform
+ * ignores both. Vault only accepts the configuration as a whole. An apply therefore cannot change `discoveryUrl`: `strongroom check` refuses that
+ * change, and prints the steps for it.
  *
  * @see https://developer.hashicorp.com/vault/docs/auth/jwt#oidc-authentication
  * @example
@@ -86,6 +87,7 @@ export class OidcAuth extends AuthMethod {
    * Reserves a group of the identity provider. {@link PersonaGroup} calls it.
    *
    * @throws when another persona has the group. Vault would move the group without an error.
+   * @internal
    */
   claimGroup(group: string, persona: IConstruct): void {
     // Vault compares the names of aliases without regard to case.

@@ -7,13 +7,13 @@ import { durationBetween } from '../formats';
 /** Lifetime of the tokens of a login. */
 export type TokenLifetime =
   | {
-      /** Time until a token expires, unless it is renewed. @default Duration.hours(1) */
+      /** Time until a token expires, unless it is renewed: 1 minute to `maxTtl`. @default Duration.hours(1) */
       readonly ttl?: Duration;
-      /** Time after which a token expires even if it is renewed. The client then logs in again. @default Duration.hours(8) */
+      /** Time after which a token expires even if it is renewed, at most 24 hours. The client then logs in again. @default Duration.hours(8) */
       readonly maxTtl?: Duration;
     }
   | {
-      /** Time that each renewal adds, without a maximum. For clients that cannot log in again. */
+      /** Instead of `ttl` and `maxTtl`: the lifetime after each renewal, 1 minute to 24 hours. The token can be renewed without end. @default - none */
       readonly period: Duration;
     };
 

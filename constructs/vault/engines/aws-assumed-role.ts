@@ -23,9 +23,9 @@ export interface AwsAssumedRoleProps {
   readonly policy?: readonly AwsStatement[];
   /** Tags of every session, for conditions on `aws:PrincipalTag`. @default - none */
   readonly sessionTags?: Readonly<Record<string, string>>;
-  /** Lifetime, unless the client asks for another. At least 15 minutes. */
+  /** Lifetime, unless the client asks for another: 15 minutes to 1 hour. */
   readonly ttl: Duration;
-  /** Longest lifetime that a client may ask for. @default - `ttl` */
+  /** Longest lifetime that a client may ask for. AWS allows 1 hour at most. @default - `ttl` */
   readonly maxTtl?: Duration;
 }
 
@@ -58,7 +58,7 @@ interface EngineOfRole extends Construct {
 }
 
 /**
- * Sessions of IAM roles. They expire, and can be neither renewed nor revoked, so keep them short.
+ * Sessions of IAM roles. They expire, and can be neither renewed nor revoked, so keep them short. Create one with {@link AwsEngine.assumedRole}.
  *
  * @see https://docs.aws.amazon.com/STS/latest/APIReference/API_AssumeRole.html
  * @example

@@ -12,7 +12,7 @@ export interface AwsEngineProps {
   readonly path: string;
   /** Region of the STS endpoint that Vault calls. */
   readonly region: string;
-  /** Longest lifetime of credentials of any role. @default Duration.hours(1) */
+  /** Longest lifetime of credentials of any role, 1 minute to 32 days. No session lasts longer than 1 hour. @default Duration.hours(1) */
   readonly maxTtl?: Duration;
 }
 

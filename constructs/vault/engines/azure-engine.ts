@@ -12,15 +12,16 @@ import { AzureServicePrincipal, type AzureServicePrincipalProps } from './azure-
 export interface AzureEngineProps {
   /** Mount path, for example `shop/azure`. */
   readonly path: string;
+  /** ID of the Azure subscription, in lower case. */
   readonly subscriptionId: string;
   /** ID of the Entra ID tenant, also called directory. */
   readonly tenantId: string;
   /**
-   * Whether `strongroom seed` has written the client ID and secret. Vault looks up the Azure roles of each role that is written, so
-   * Terraform creates no roles before. Use false for the first apply, and true after the seed.
+   * Whether `strongroom seed` has written the client ID and secret. Vault looks up the Azure roles of each role that is written, so Terraform creates
+   * no roles until then. Use false for the first apply, and true after the seed.
    */
   readonly rootIsSeeded: boolean;
-  /** Longest lifetime of credentials of any role. @default Duration.hours(4) */
+  /** Longest lifetime of credentials of any role, 1 minute to 32 days. @default Duration.hours(4) */
   readonly maxTtl?: Duration;
 }
 
@@ -53,8 +54,8 @@ const schema = z
 /**
  * An Azure secrets engine, which creates service principals that exist as long as their lease.
  *
- * Terraform neither writes nor reads the client ID and secret of Vault itself: the provider (5.6) has no write-only argument for them, so
- * the secret would be in state. `strongroom seed` writes them, and rotates the secret at once.
+ * Terraform neither writes nor reads the client ID and secret of Vault itself: the CDKTF binding of the provider has no write-only argument for them,
+ * so the secret would be in state. `strongroom seed` writes them, and rotates the secret at once.
  *
  * @see https://developer.hashicorp.com/vault/docs/secrets/azure
  * @example

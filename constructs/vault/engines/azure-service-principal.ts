@@ -10,7 +10,7 @@ import { leaseTtl, listOf } from '../formats';
 import { CredentialsRole } from './credentials-role';
 
 interface AzureRoleAssignment {
-  /** Name of an Azure role, for example `Storage Blob Data Contributor`. */
+  /** Name of an Azure role, for example `Storage Blob Data Contributor`. Roles that can assign roles, such as `Owner`, are refused. */
   readonly role: string;
   /** ID of a resource group, or of a resource in one: `/subscriptions/<id>/resourceGroups/<name>/…`. */
   readonly scope: string;
@@ -19,9 +19,9 @@ interface AzureRoleAssignment {
 export interface AzureServicePrincipalProps {
   /** Azure roles of each service principal, and where they apply. */
   readonly roles: readonly AzureRoleAssignment[];
-  /** Lifetime of credentials that nobody renews. */
+  /** Lifetime of credentials unless they are renewed, at least 1 minute. */
   readonly ttl: Duration;
-  /** Longest lifetime, renewals included. @default - the maximum of the mount */
+  /** Longest lifetime, renewals included. It cannot exceed `maxTtl` of the engine. @default - `maxTtl` of the engine */
   readonly maxTtl?: Duration;
 }
 
@@ -51,7 +51,8 @@ interface EngineOfRole extends Construct {
 }
 
 /**
- * Azure service principals that exist as long as their lease. Grants work before {@link AzureEngineProps.rootIsSeeded} is true.
+ * Azure service principals that exist as long as their lease. Create one with {@link AzureEngine.servicePrincipal}. Its grants work even before
+ * {@link AzureEngineProps.rootIsSeeded} is true.
  *
  * @example
  * const [subscriptionId, tenantId] = ['11111111-1111-4111-8111-111111111111', '22222222-2222-4222-8222-222222222222'];

@@ -5,7 +5,7 @@ import { grant, type Principal } from '../principal';
 
 /** A role that returns credentials to each client that reads its path. */
 export abstract class CredentialsRole extends Construct {
-  /** @param path Path to read. */
+  /** @param path API path at which clients read the credentials. */
   protected constructor(
     parent: Construct,
     name: string,

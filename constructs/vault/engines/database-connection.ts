@@ -19,7 +19,7 @@ import type { Database } from './databases/statements';
 export interface DatabaseConnectionProps {
   /** Name or address of the server, as in its certificate. */
   readonly host: string;
-  /** @default - the usual port of the database: 5432, 3306, 27017 or 6379 */
+  /** TCP port of the server. @default - 5432 for PostgreSQL, 3306 for MySQL, 27017 for MongoDB, 6379 for Redis */
   readonly port?: number;
   /** Vault's own account. Nobody else can use it, because Vault changes its password at once. */
   readonly username: string;
@@ -45,7 +45,7 @@ const anEngine = instanceOf(DatabaseEngine, 'a DatabaseEngine');
  * @see https://developer.hashicorp.com/vault/docs/secrets/databases#setup
  */
 export abstract class DatabaseConnection<D extends Database> extends Construct {
-  /** What roles depend on. */
+  /** Resources that must exist before a role can use the connection. */
   readonly ready: ITerraformDependable[] = [];
   private readonly roles: string[] = [];
 

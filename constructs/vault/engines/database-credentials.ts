@@ -20,8 +20,8 @@ export abstract class DatabaseCredentials extends CredentialsRole {
   }
 
   /**
-   * Copies `username` and `password` into a Kubernetes Secret for the pods of `workload`, which share the user. Grants access to the
-   * credentials, because the copy is made with the login of the workload.
+   * Delivers `username` and `password` to the pods of `workload`, and grants it access to the credentials. With the operator, the pods share one
+   * user. For a {@link DatabaseRole}, the workload needs `token: { period }`, because Vault deletes a user when the token that created it expires.
    */
   deliver(workload: Workload, props: DeliveryProps<'username' | 'password'>): void {
     this.grantCredentials(workload);

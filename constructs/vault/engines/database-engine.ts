@@ -9,7 +9,7 @@ import { leaseTtl, mountPath } from '../formats';
 export interface DatabaseEngineProps {
   /** Mount path, for example `shop/db`. */
   readonly path: string;
-  /** Longest lifetime of credentials of any role. */
+  /** Longest lifetime of credentials of any role, 1 minute to 32 days. */
   readonly maxTtl: Duration;
 }
 
@@ -49,6 +49,7 @@ export class DatabaseEngine extends Construct {
    * Reserves the name of a role. Connections call this, not tenants.
    *
    * @throws if any connection has a role with this name already: a mount has one list of roles.
+   * @internal
    */
   claimRole(name: string): void {
     if (this.roles.has(name)) {

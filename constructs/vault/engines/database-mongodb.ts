@@ -17,7 +17,7 @@ const schema = z.strictObject({
 } satisfies PropSchemas<MongoConnectionProps>);
 
 /**
- * A MongoDB server. Vault's machine must trust its certificate, because the provider (5.6) cannot send another authority.
+ * A MongoDB server. Vault's machine must trust its certificate, because the CDKTF binding of the provider cannot send another authority.
  *
  * @example
  * const bootstrapPassword = new SecretSource(scope, 'events_password', { description: 'First password of vault' });

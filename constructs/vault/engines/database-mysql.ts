@@ -21,7 +21,7 @@ const schema = z.strictObject({
 } satisfies PropSchemas<MysqlConnectionProps>);
 
 /**
- * A MySQL or MariaDB server. `tls=true` verifies the certificate and the host, against `ca` if it is given.
+ * A MySQL or MariaDB server. Vault connects over TLS, and verifies the certificate and the host name.
  *
  * @example
  * const bootstrapPassword = new SecretSource(scope, 'invoices_password', { description: 'First password of vault' });

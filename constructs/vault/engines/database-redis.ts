@@ -7,7 +7,12 @@ import { ThrowAwayPassword } from './database-throw-away-password';
 import { databasePorts } from './databases/address';
 
 export interface RedisConnectionProps extends DatabaseConnectionProps {
-  /** Certificates (PEM) of the authority that signed the server's certificate. Required: the plugin ignores what the machine trusts. */
+  /**
+   * Certificates (PEM) of the authority that signed the server's certificate. The plugin ignores what the machine trusts. The type allows
+   * `undefined`, so that you can pass `ca` of an environment's database.
+   *
+   * @default - **required**
+   */
   readonly ca?: string | undefined;
   /** First password of Vault's account, which Vault changes at once. */
   readonly bootstrapPassword: ThrowAwayPassword;

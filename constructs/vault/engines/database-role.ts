@@ -12,9 +12,9 @@ import { type Database, Statements } from './databases/statements';
 export interface DatabaseRoleProps<D extends Database> {
   /** Statements that create a user, and so decide what the user may do. */
   readonly statements: Statements<D>;
-  /** Lifetime of credentials that nobody renews. */
+  /** Lifetime of credentials unless they are renewed, at least 1 minute. */
   readonly ttl: Duration;
-  /** Longest lifetime, renewals included. @default - the maximum of the mount */
+  /** Longest lifetime, renewals included. It cannot exceed `maxTtl` of the engine. @default - `maxTtl` of the engine */
   readonly maxTtl?: Duration;
 }
 
@@ -27,7 +27,8 @@ const schema = z.strictObject({
 } satisfies PropSchemas<DatabaseRoleProps<Database>>);
 
 /**
- * Database users that exist as long as their lease.
+ * Database users that exist as long as their lease. Create one with `role` of a connection. A role that is created with `new` cannot use the
+ * connection.
  *
  * @example
  * const role = connection.role('checkout', { statements: postgres.memberOf('shop_rw'), ttl: Duration.hours(1) });

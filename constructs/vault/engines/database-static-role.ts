@@ -17,8 +17,13 @@ import type { Database } from './databases/statements';
 export interface DatabaseStaticRoleProps {
   /** An existing database user, which Vault's account may alter. Vault changes its password at once. */
   readonly username: string;
-  /** How often Vault changes the password, or when: five fields of cron in UTC, for example `0 2 * * 0`. */
-  readonly rotation: Duration | { readonly schedule: string };
+  /** How often Vault changes the password, 1 hour to 365 days, or a schedule. */
+  readonly rotation:
+    | Duration
+    | {
+        /** Five fields of cron in UTC, for example `0 2 * * 0`. The minute must be a single number. */
+        readonly schedule: string;
+      };
 }
 
 const period = durationBetween(Duration.hours(1), Duration.days(365));
@@ -43,7 +48,7 @@ const schema = z.strictObject({
 } satisfies PropSchemas<DatabaseStaticRoleProps>);
 
 /**
- * A role for one existing database user. Only Vault has the password, and changes it regularly.
+ * A role for one existing database user. Only Vault has the password, and changes it regularly. Create one with `staticRole` of a connection.
  *
  * @example
  * connection.staticRole('reports', { username: 'reports', rotation: Duration.days(30) }).grantCredentials(principal);

@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import { z } from 'zod';
 import { notEmpty } from '../../formats';
 import { checkArgument } from '../arguments';
-import { stackOfVariable } from '../secret-source';
+import { type SecretSourceProps, stackOfVariable } from '../secret-source';
 
 /** Value of a first password that nobody has given. */
 export const missingPassword = 'given-to-the-first-apply';
@@ -11,8 +11,8 @@ export const missingPassword = 'given-to-the-first-apply';
 const aDescription = z.strictObject({ description: notEmpty });
 
 /**
- * A first password for Redis, where the provider (5.6) has no write-only argument. Terraform's state contains it, so it must be worthless
- * a moment later: create it for this account alone. Vault changes it in the same apply.
+ * A first password for Redis, for which the CDKTF binding of the provider has no write-only argument. Terraform's state contains it, so use it for
+ * this account alone. Vault changes it in the same apply.
  *
  * Plans need no password. The first apply fails without `TF_VAR_<name>`, because Vault cannot log in with the default.
  *
@@ -23,7 +23,7 @@ export class ThrowAwayPassword {
   private readonly variable: TerraformVariable;
 
   /** @param name Name of the Terraform variable, unique in its stack. */
-  constructor(scope: Construct, name: string, props: { readonly description: string }) {
+  constructor(scope: Construct, name: string, props: Pick<SecretSourceProps, 'description'>) {
     const stack = stackOfVariable(scope, name);
     checkArgument(scope, name, aDescription, props);
     this.variable = new TerraformVariable(stack, name, {

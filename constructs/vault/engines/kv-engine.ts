@@ -19,8 +19,10 @@ export interface KvEngineProps extends MountProps {
   /** Mount path, for example `shop/kv`. */
   readonly path: string;
   /**
-   * Number of versions to keep of each secret. The next write deletes the oldest. With `'unset'`, Vault keeps the number of the secret,
-   * or else 10. @default 10
+   * Number of versions to keep of each secret, 1 to 1000. A further write deletes the oldest. With `'unset'`, each secret's own `maxVersions`
+   * applies, or else 10.
+   *
+   * @default 10
    */
   readonly maxVersions?: number | 'unset';
   /** Whether each write must name the version that it replaces. @default false */
@@ -52,7 +54,7 @@ const directive = text(
  */
 export class KvEngine extends Construct {
   readonly path: string;
-  /** 0 if it is unset. */
+  /** Number of versions that the engine keeps, or 0 if it is unset. */
   readonly maxVersions: number;
   private readonly config: KvSecretBackendV2;
   private readonly paths: string[] = [];

@@ -26,7 +26,7 @@ export const writtenAt: KvField = 'written-at';
 /**
  * Random bytes from Vault, in base64.
  *
- * @param bytes From 16 to 1024.
+ * @param bytes Number of bytes, from 16 to 1024.
  * @example
  * kv.secret('session', { fields: { key: random(32) } });
  */
@@ -38,7 +38,7 @@ export function random(bytes: number): KvField {
 /**
  * A fixed value that is not secret, such as an address. It is visible in code, plans and state.
  *
- * @param value Without blanks.
+ * @param value Text without blanks.
  * @example
  * kv.secret('stripe', { fields: { url: text('https://api.stripe.com'), api_key: asked } });
  */

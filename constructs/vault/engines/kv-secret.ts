@@ -27,9 +27,9 @@ const OLDEST = {
 type Class = keyof typeof OLDEST;
 
 export interface KvSecretProps<Fields extends KvFields = KvFields> {
-  /** Fields that readers can rely on, each with the source of its value. */
+  /** Fields of the secret, each with the source of its value: `asked`, `random(bytes)`, `text(value)` or `writtenAt`. */
   readonly fields: Fields;
-  /** How much harm a leak does. Limits the rotation to 30, 90, 180 or 365 days. @default - unclassified */
+  /** How much harm a leak does. It limits `rotation`: `critical` to 30 days, `high` to 90, `medium` to 180, and `low` to 365. @default - unclassified */
   readonly class?: Class;
   /** Age in whole days at which reports and alerts call a value overdue. @default - the limit of the class, or never */
   readonly rotation?: Duration;
@@ -38,11 +38,15 @@ export interface KvSecretProps<Fields extends KvFields = KvFields> {
    * tenants of a project have that job. @default false
    */
   readonly autoRotate?: boolean;
-  /** Stage of the application that uses the values. @default - none, or all stages */
+  /** Stage of the application that uses the values. It becomes the label `stage`. @default - no label */
   readonly stage?: Stage;
-  /** Number of versions to keep, if more than the engine keeps. `'unset'` stores none. @default - as many as the engine keeps */
+  /**
+   * Number of versions to keep, at least as many as the engine keeps. With `'unset'`, the metadata has no number, and that of the engine applies.
+   *
+   * @default - as many as the engine keeps
+   */
   readonly maxVersions?: number | 'unset';
-  /** More labels of the secret. The other props create `fields`, `class`, `rotation_days` and `stage`. @default - none */
+  /** Up to 60 more labels of the secret. The other props create `fields`, `class`, `rotation_days` and `stage`. @default - none */
   readonly customMetadata?: Readonly<Record<string, string>>;
 }
 
@@ -127,7 +131,8 @@ interface EngineOfSecret extends Construct {
 }
 
 /**
- * A secret, declared without its values. Grants, delivery, reports and `strongroom seed` refer to the declaration instead of a path.
+ * A secret, declared without its values. Create one with {@link KvEngine.secret}. Grants, delivery, reports and `strongroom seed` refer to the
+ * declaration instead of a path.
  *
  * Terraform writes the metadata of the secret, with the same information. Because the metadata exists before any value, writing the first
  * version takes the capability `update`, as for all later versions.
@@ -181,10 +186,7 @@ export class KvSecret<Fields extends KvFields = KvFields> extends Construct {
     });
   }
 
-  /**
-   * Copies the values into a Kubernetes Secret for the pods of `workload`, and keeps it up to date. Grants `data/` read, because the copy is
-   * made with the login of the workload.
-   */
+  /** Delivers the values to the pods of `workload`, and keeps them up to date. Grants it `data/` read, because Vault is read with its login. */
   deliver(
     workload: Workload,
     props: DeliveryProps<keyof Fields & string, 'operator' | 'agent' | 'csi' | SecretStore>,
@@ -193,7 +195,7 @@ export class KvSecret<Fields extends KvFields = KvFields> extends Construct {
     new Delivery(workload, this.source, props);
   }
 
-  /** Where operators find the values. */
+  /** Mount, path and fields of the secret, for {@link platformSecret}. */
   get source(): Source {
     return { kind: 'kv', mount: this.engine.path, path: this.path, fields: Object.keys(this.fields) };
   }

@@ -71,7 +71,10 @@ export class PkiExternalRoot extends Construct implements PkiSigner {
     this.certificate = `${props.certificate.trim()}\n`;
   }
 
-  /** @throws if the certificate is from another root, for another authority, or for too short a time. */
+  /**
+   * @throws if the certificate is from another root, for another authority, or for too short a time.
+   * @internal
+   */
   sign(
     generation: Construct,
     request: PkiSecretBackendIntermediateCertRequest,

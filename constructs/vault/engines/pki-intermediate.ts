@@ -16,9 +16,10 @@ import { type PkiSigner, pkiSigner } from './pki-signer';
 export interface PkiIntermediateProps {
   /** Mount path, for example `shop/pki_int`. */
   readonly path: string;
+  /** The {@link PkiRoot} or {@link PkiExternalRoot} that signs the generations. */
   readonly root: PkiSigner;
   /**
-   * Intermediate authorities, from the oldest to the newest. To rotate, make one reviewed change each: add the new one, make it the
+   * Intermediate authorities, from the oldest to the newest. To rotate, take four steps, each in a change of its own: add the new one, make it the
    * {@link default}, retire the old one, and remove the old one when its last certificate has expired.
    */
   readonly generations: readonly PkiGenerationSettings[];
@@ -65,7 +66,7 @@ export class PkiIntermediate extends Construct {
   readonly path: string;
   /** Generation that signs certificates. */
   readonly signing: PkiGenerationSettings;
-  /** Undefined while nobody has signed the request of a generation. Vault would refuse roles. */
+  /** The Terraform resource that sets the default issuer. Undefined until a generation is signed. */
   readonly defaultIssuer: PkiSecretBackendConfigIssuers | undefined;
   readonly allowsAcme: boolean;
   readonly acme: PkiAcme | undefined;

@@ -27,7 +27,8 @@ export interface PkiRoleProps {
   /** DNS names that a certificate can have. @default - none */
   readonly names?: readonly string[];
   /**
-   * Domains of which a certificate can have any subdomain. To allow the domains themselves too, set `names` to the same list.
+   * Domains of which a certificate can have any subdomain. To allow the domains themselves too, set `names` to the same list. With both props, the
+   * lists must be equal.
    * @default - none
    */
   readonly subdomainsOf?: readonly string[];
@@ -36,13 +37,13 @@ export interface PkiRoleProps {
    * value of the client. @default - none
    */
   readonly spiffeIds?: readonly string[];
-  /** Lifetime, unless the client asks for another. Use at most half of the lifetime of the generation that signs. */
+  /** Lifetime, unless the client asks for another: 1 minute to 825 days. Use at most half of the lifetime of the generation that signs. */
   readonly ttl: Duration;
-  /** Longest lifetime that a client can ask for. @default - `ttl` */
+  /** Longest lifetime that a client can ask for: at most 825 days, or 90 with `acme`. @default - `ttl` */
   readonly maxTtl?: Duration;
-  /** @default 'ec-256' */
+  /** Type and size of the keys of certificates. @default 'ec-256' */
   readonly key?: PkiKey;
-  /** Whether ACME clients can use the role. Only for servers. @default false */
+  /** Whether ACME clients can use the role. It needs the usage `server`, and `acme` on the {@link PkiIntermediate}. @default false */
   readonly acme?: boolean;
 }
 
@@ -104,7 +105,8 @@ interface EngineOfRole extends Construct {
 }
 
 /**
- * A role for certificates. Use one role for each workload: a client with a grant can get a certificate for every name of the role.
+ * A role for certificates. Create one with {@link PkiIntermediate.role}, and give it `names`, `subdomainsOf` or `spiffeIds`. Use one role for each
+ * workload: a client with a grant can get a certificate for every name of the role.
  *
  * @example
  * const generations = [{ name: 'web-2026', commonName: 'Shop Web CA', ttl: Duration.days(730) }];
@@ -161,9 +163,8 @@ export class PkiRole extends Construct {
   }
 
   /**
-   * Keeps a certificate for all `names` of the role in a Kubernetes Secret, as `tls.crt` and `tls.key`, for the pods of `workload`. It is
-   * replaced when a third of its lifetime is left, or a seventh with cert-manager.
-   * Grants access to certificates, because they are issued with the login of the workload.
+   * Delivers a certificate for all `names` of the role to the pods of `workload`, as `tls.crt` and `tls.key`. The operator replaces it when a third
+   * of its lifetime is left, and cert-manager at a seventh. Grants access to certificates, because they are issued with the login of the workload.
    */
   deliver(
     workload: Workload,

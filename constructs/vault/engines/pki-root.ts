@@ -17,15 +17,16 @@ export interface PkiRootProps {
   readonly path: string;
   /**
    * Address at which clients reach Vault's `/v1` to check certificates of this mount and of those below it, for example
-   * `http://pki.example.internal`. Use plain HTTP: the answers are signed, and with TLS the check could need itself.
+   * `http://pki.example.internal`. Use plain HTTP: the answers are signed, and a client might need this address to check its TLS certificate.
    */
   readonly aiaAddress: string;
   /** Name of the issuer and its key in Vault, for example `root-2026`. */
   readonly name: string;
+  /** Common name in its certificate, for example `Shop Root CA`. At most 64 characters. */
   readonly commonName: string;
-  /** Lifetime of the root: usually two to ten years. */
+  /** Lifetime of the root, 365 to 9125 days. Two to ten years are usual. */
   readonly ttl: Duration;
-  /** @default 'ec-384' */
+  /** Type and size of its key. @default 'ec-384' */
   readonly key?: PkiKey;
 }
 
@@ -88,6 +89,7 @@ export class PkiRoot extends Construct implements PkiSigner {
     this.issuerId = root.issuerId;
   }
 
+  /** @internal */
   sign(
     generation: Construct,
     request: PkiSecretBackendIntermediateCertRequest,

@@ -35,6 +35,7 @@ export class TransitEngine extends Construct {
     });
   }
 
+  /** Adds a key. */
   key(name: string, props: TransitKeyProps): TransitKey {
     return new TransitKey(this, name, props);
   }

@@ -26,8 +26,9 @@ const ABILITIES = {
 const types = Object.keys(ABILITIES) as (keyof typeof ABILITIES)[];
 
 export interface TransitKeyProps {
+  /** Algorithm. AES and ChaCha20 keys encrypt, ECDSA and Ed25519 keys sign, and RSA keys do both. */
   readonly type: keyof typeof ABILITIES;
-  /** How often Vault creates a new version. Data of older versions stays readable. With `'manual'`, it creates one only on request. */
+  /** How often Vault creates a new version, 1 hour to 3650 days. Data of older versions stays readable. With `'manual'`, it creates one only on request. */
   readonly rotation: Duration | 'manual';
   /**
    * Oldest version that decrypts and verifies. Raise it once all data is rewrapped: nobody can read data of older versions.
@@ -50,7 +51,8 @@ interface EngineOfKey extends Construct {
 }
 
 /**
- * A key that encrypts or signs for clients. Nobody can export or delete it, because its data is lost without it.
+ * A key that encrypts or signs for clients. Nobody can export or delete it, because its data is lost without it. Create one with
+ * {@link TransitEngine.key}.
  *
  * @example
  * const transit = new TransitEngine(scope, 'transit', { path: 'shop/transit' });
@@ -95,7 +97,7 @@ export class TransitKey extends Construct {
     });
   }
 
-  /** Lets `principal` encrypt: `encrypt/<key>` update. With `create`, a misspelt name would create a new key. */
+  /** Lets `principal` encrypt: `encrypt/<key>` update. It does not grant `create`, with which a request would create a missing key. */
   grantEncrypt(principal: Principal): Grant {
     return this.grant(principal, 'encrypt', 'encrypt');
   }
@@ -115,7 +117,7 @@ export class TransitKey extends Construct {
     return this.grant(principal, 'datakey/plaintext', 'encrypt');
   }
 
-  /** Lets `principal` sign: `sign/<key>` update. The hash algorithm belongs into the request, not into the path. */
+  /** Lets `principal` sign: `sign/<key>` update. Clients name the hash algorithm in the body of the request, not in the path. */
   grantSign(principal: Principal): Grant {
     return this.grant(principal, 'sign', 'sign');
   }

@@ -8,7 +8,10 @@ import { vaultName } from '../formats';
 import { aPrincipal, type Principal } from '../principal';
 
 export interface GroupPolicyProps {
-  /** Name of a {@link PersonaGroup}, which is the name of its persona. The group must exist when this stack is planned. */
+  /**
+   * Name of a {@link PersonaGroup}. Those of the platform are `admin`, `security`, `auditor`, `operator` and `developer`. The group must exist when
+   * this stack is planned.
+   */
   readonly group: string;
 }
 
@@ -17,7 +20,8 @@ const schema = z.strictObject({ group: vaultName } satisfies PropSchemas<GroupPo
 /**
  * Gives the policy of `principal` to the people of a persona, from the stack of a tenant.
  *
- * The persona is a member of a new group with this policy. A list of policies that several stacks change would lose some of them.
+ * It creates a group with this policy, and makes the persona's group its member. The persona's own group stays unchanged, so that stacks cannot
+ * overwrite each other's policies.
  *
  * @example
  * kv.grantSeed(principal);

@@ -14,7 +14,12 @@ import { aPrincipal, type Principal } from '../principal';
 
 export interface PersonaGroupProps {
   /** Group of the identity provider. Its members are in this group. @default - none */
-  readonly oidc?: { readonly auth: OidcAuth; readonly group: string };
+  readonly oidc?: {
+    /** Auth method of the identity provider. */
+    readonly auth: OidcAuth;
+    /** Name of the group there. No other persona can have the same. */
+    readonly group: string;
+  };
   /**
    * Login of the same principal. Everyone who logs in through it is in this group, as one entity. Tokens and audit entries name the
    * session. @default - none
@@ -38,8 +43,8 @@ const schema = z
   .refine(({ oidc, aws }) => oidc ?? aws, 'Nobody could be in the group. Add oidc or aws.');
 
 /**
- * People with the policy of `principal`, independent of how they log in. Stacks of tenants can give them more policies with
- * {@link GroupPolicy}.
+ * People with the policy of `principal`, independent of how they log in. Give `oidc`, `aws` or both. Stacks of tenants can give them more policies
+ * with {@link GroupPolicy}.
  *
  * At each login, Vault sets the members of a group of the identity provider, and allows no others. Therefore an internal group has the
  * policies, and the group of the provider is its member.

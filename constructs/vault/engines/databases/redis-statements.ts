@@ -10,12 +10,12 @@ import { Statements } from './statements';
  * const users = { statements: redis.readWrite('cart:'), ttl: Duration.hours(1) };
  */
 export const redis = {
-  /** @param prefix Prefix of keys without a wildcard, for example `cart:`. */
+  /** Users who read the keys with a prefix. @param prefix Without a wildcard, for example `cart:`. */
   readOnly(prefix: string): Statements<'redis'> {
     return user(prefix, '+@read');
   },
 
-  /** @param prefix Prefix of keys without a wildcard, for example `cart:`. */
+  /** Users who read and change the keys with a prefix. @param prefix Without a wildcard, for example `cart:`. */
   readWrite(prefix: string): Statements<'redis'> {
     return user(prefix, '+@read', '+@write');
   },

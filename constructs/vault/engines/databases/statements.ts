@@ -9,11 +9,11 @@ export type Database = (typeof databases)[number];
 
 /** Templates of one statement each. Vault fills in `{{name}}`, `{{password}}` and `{{expiration}}`. */
 export interface StatementTemplates {
-  /** Creates the user. */
+  /** Statements that create the user. Vault fills in `{{name}}`, `{{password}}` and `{{expiration}}`. */
   readonly creation: readonly string[];
-  /** Deletes the user. */
+  /** Statements that delete the user. For Redis, write `[]`. */
   readonly revocation: readonly string[];
-  /** Moves the expiry of the user to the new end of the lease. @default - none */
+  /** Statements that move the expiry of the user to the new end of the lease. PostgreSQL needs them. @default - none */
   readonly renewal?: readonly string[];
 }
 
@@ -138,7 +138,10 @@ export class Statements<D extends Database> {
   readonly revocation: readonly string[];
   readonly renewal: readonly string[];
 
-  /** @throws if a user could get rights in the whole server, or could remain when its lease ends. */
+  /**
+   * @param database `postgresql`, `mysql`, `mongodb` or `redis`.
+   * @throws if a user could get rights in the whole server, or could remain when its lease ends.
+   */
   constructor(
     readonly database: D,
     templates: StatementTemplates,
