@@ -16,7 +16,6 @@ import type { Environment } from '../config/environment';
 import { libraryRoot } from '../config/library';
 import { UserError } from '../constructs/user-error';
 import { clusterName, nameOf } from '../stacks/names';
-import { loadProject } from '../synth/load-project';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import type { TenantDatabases } from './databases/tenant-databases';
 import { Iam, sessionVariables } from './iam';
@@ -134,10 +133,8 @@ export class Deployment {
 
   /** Later commands run with the role that administers the cluster. */
   async assumeBreakGlass(): Promise<void> {
-    const { account, region } = this.environment;
-    const session = await new Iam(region).assumeRole(
-      `arn:aws:iam::${account}:role/${loadProject().organization.roles.breakGlass}`,
-    );
+    const { logins, region } = this.environment;
+    const session = await new Iam(region).assumeRole(logins.roleArns['break-glass'][0]!);
     Object.assign(this.variables, sessionVariables(session));
   }
 

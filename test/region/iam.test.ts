@@ -2,8 +2,11 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { local } from '../../environments/local';
+import { Deployment } from '../../region/deployment';
 import { Iam } from '../../region/iam';
 import { useAws } from '../cli/use-aws';
+import { parseEnvironment } from '../example/project';
 
 /** All on one line, as moto answers. */
 const assumed =
@@ -53,4 +56,12 @@ test('a token for a cluster is a request to STS that names the key of the sessio
   const { hostname, searchParams } = new URL(Buffer.from(request!, 'base64url').toString());
   expect(hostname).toBe('sts.eu-west-1.amazonaws.com');
   expect(searchParams.get('X-Amz-Credential')).toMatch(/^ASIA1\/\d+\/eu-west-1\/sts\/aws4_request$/);
+});
+
+test.each([
+  [{}, 'platform/break-glass'],
+  [{ roles: { breakGlass: 'platform/vault-break-glass' } }, 'platform/vault-break-glass'],
+])('a deployment assumes the break-glass role of its environment: %j', async (fields, role) => {
+  await new Deployment(parseEnvironment({ ...local, ...fields }), []).assumeBreakGlass();
+  expect(asked.at(-1)!.get('RoleArn')).toBe(`arn:aws:iam::${local.account}:role/${role}`);
 });
