@@ -189,6 +189,18 @@ describe('the environment in docs/add-an-environment.md', () => {
   });
 });
 
+test('the arrows of stacks.svg are the dependencies of the stacks that follow from no others', () => {
+  const [environment] = loadEnvironments([staging]);
+  const { stacks } = synthesizeApp([environment!], (app) => addStacks(app, environment!, example));
+  const needs = new Map(stacks.map(({ name, dependencies }) => [name, dependencies]));
+  const before = (name: string): readonly string[] => needs.get(name)!.flatMap((one) => [one, ...before(one)]);
+  const box = (name: string) => name.replace('staging-', '').replace(/^tenant-.+/, 'tenant');
+  const direct = stacks.flatMap(({ name, dependencies }) =>
+    dependencies.filter((one) => !dependencies.flatMap(before).includes(one)).map((one) => `${box(one)}.${box(name)}`),
+  );
+  expect(new Set(read('docs/stacks.svg').match(/(?<=<path id=")[^"]+/g))).toEqual(new Set(direct));
+});
+
 const indented = (text: string) => text.replace(/^(?=.)/gm, '   ');
 
 test('the tenants of the documentation are those of examples/', () => {
