@@ -18,16 +18,4 @@ $ npx strongroom check --write   # after a change: update the generated files. C
 | `.github/` | Generated: pipelines that check, plan and apply |
 | `vendor/` | Strongroom. Take a new version: `npx strongroom update <tarball, folder or Git URL>` |
 
-## Deploy
-
-1. Replace the values in `environments/` that are marked as examples.
-2. Commit the public OpenPGP key of each holder of a recovery share, as `environments/keys/<fingerprint>.asc`.
-3. Log in to AWS as an administrator. Then run:
-
-   ```console
-   $ npx strongroom preflight __ENVIRONMENT__
-   $ npx strongroom bootstrap __ENVIRONMENT__
-   $ npx strongroom apply __ENVIRONMENT__
-   ```
-
-`node_modules/strongroom/docs/getting-started.md` has all steps, including the init ceremony.
+To deploy `__ENVIRONMENT__`, follow `node_modules/strongroom/docs/getting-started.md`, from step 3 of "Create a project".
