@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { load } from 'js-yaml';
 import { checkStacks } from '../checks/guardrails/check';
 import type { Tenant } from '../config/tenant';
+import type { KubernetesObject } from '../constructs/platform/custom-resources';
 import { prod } from '../environments/prod';
 import { AcmeCertificates } from '../examples/acme-certificates';
 import { ParcelsInGit } from '../examples/argo-cd';
@@ -10,6 +12,7 @@ import { HmacWebhooks } from '../examples/hmac-webhooks';
 import { Mysql } from '../examples/mysql';
 import { OfflineRoot } from '../examples/offline-root-ca';
 import { PasswordRules } from '../examples/password-policy';
+import { PlatformSecrets } from '../examples/platform-secrets';
 import { ReEncryptData } from '../examples/re-encrypt-data';
 import { Redis } from '../examples/redis';
 import { RotatedAuthority } from '../examples/rotate-certificate-authority';
@@ -18,11 +21,14 @@ import { Parcels } from '../examples/tenant';
 import { Parcels as ParcelsWithDatabase } from '../examples/tenant-with-database';
 import { TlsCertificates } from '../examples/tls-certificates';
 import { WriteOnlySecret } from '../examples/write-only-secret';
+import { addStacks } from '../stacks/environment-stacks';
 import { TenantStack } from '../stacks/tenant-stack';
 import { synthesizeApp } from '../synth/synthesize-app';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
+import { texts } from '../synth/terraform-json';
 import { shopRootPem } from './constructs/vault/engines/pki-certificates';
 import { loadEnvironments } from './example/project';
+import { smallProject, trial } from './small-project';
 
 const [environment] = loadEnvironments([
   { ...prod, databases: { 'parcels-carts': { host: 'redis.parcels.internal', ca: shopRootPem } } },
@@ -53,6 +59,13 @@ type Example = readonly [
 const examples: readonly Example[] = [
   ['tenant.ts', 'the tracker reads one secret', Parcels, access, ['parcels/data/carriers: read']],
   ['argo-cd.ts', 'Terraform applies no objects of the cluster', ParcelsInGit, values('helm_release', 'name'), []],
+  [
+    'platform-secrets.ts',
+    'the store reads both secrets, and operators read none',
+    PlatformSecrets,
+    (stack) => access(stack).filter((rule) => /\/data\/.*read/.test(rule)),
+    ['platform-secrets/kv/data/alertmanager: read', 'platform-secrets/kv/data/argocd: read'],
+  ],
   [
     'tenant-with-database.ts',
     'users are members of a group role',
@@ -150,6 +163,27 @@ test.each(examples)('%s: %s, and no guardrail has a finding', (_file, _fact, Ten
   });
   expect(checkStacks(stacks).findings).toEqual([]);
   expect(actual(stacks[0]!)).toEqual(expected);
+});
+
+const gitops = { repository: 'https://git.acme.test/platform.git' };
+const monitoring = { alertsPage: 'https://git.acme.test/alerts.md', routes: { warning: { slack: 'platform' } } };
+
+test.each([
+  ['Argo CD', { gitops }, ['argocd/repository', 'argocd/webhook']],
+  ['receivers of alerts', { monitoring }, ['monitoring/alert-receivers']],
+  ['neither', {}, []],
+])('platform-secrets.ts fits an environment with %s', (_, settings, secrets) => {
+  const project = smallProject({
+    environments: [{ ...trial, ...settings, tenants: ['platform-secrets'] }],
+    tenants: { 'platform-secrets': PlatformSecrets },
+  });
+  const { stacks } = synthesizeApp(project.environments, (app) => addStacks(app, project.environments[0]!, project));
+  expect(checkStacks(stacks).findings).toEqual([]);
+  const releases = stacks.find(({ part }) => part === 'tenant-platform-secrets')!.resources('helm_release');
+  const copies = releases
+    .flatMap(({ config }) => (load(texts(config['values'])[0]!) as { resources: KubernetesObject[] }).resources)
+    .filter(({ kind }) => kind === 'ExternalSecret');
+  expect(copies.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)).toEqual(secrets);
 });
 
 test('every example is tested, and in the contents list', () => {

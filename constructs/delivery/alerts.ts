@@ -4,6 +4,7 @@ import { csiDriver } from './csi';
 import { externalSecrets } from './external-secrets-operator';
 import { vaultSecretsOperator } from './vault-secrets-operator';
 
+const notArrived = '[When a secret does not arrive](delivery.md#when-a-secret-does-not-arrive).';
 const notReady = `{namespace="${externalSecrets}",condition="Ready",status="False"} == 1`;
 
 /** Problems of the External Secrets Operator. The labels of a store or secret begin with `exported_`. */
@@ -15,8 +16,8 @@ export const externalSecretsAlerts = [
     for: '5m',
     problem: 'The SecretStore {{ $labels.exported_namespace }}/{{ $labels.name }} cannot log in to Vault.',
     fix:
-      'See the message of `kubectl -n {{ $labels.exported_namespace }} describe secretstore {{ $labels.name }}`: ' +
-      '[When a secret does not arrive](gitops.md#when-a-secret-does-not-arrive).',
+      'See the message of `kubectl -n {{ $labels.exported_namespace }} describe secretstore {{ $labels.name }}`. ' +
+      `A store without a namespace is a \`clustersecretstore\`. Then follow ${notArrived}`,
   },
   // It fires for each single copy, so sync errors and the share of good copies have panels, and no alerts.
   {
@@ -27,7 +28,7 @@ export const externalSecretsAlerts = [
     problem: 'The Secret of {{ $labels.exported_namespace }}/{{ $labels.name }} is not up to date.',
     fix:
       'See the message of `kubectl -n {{ $labels.exported_namespace }} describe externalsecret {{ $labels.name }}`: ' +
-      '[When a secret does not arrive](gitops.md#when-a-secret-does-not-arrive).',
+      notArrived,
   },
 ] satisfies readonly Alert[];
 
@@ -51,7 +52,6 @@ export const argoCdAlerts = [
   },
 ] satisfies readonly Alert[];
 
-const notArrived = '[When a secret does not arrive](delivery.md#when-a-secret-does-not-arrive).';
 const inEvents = `Find them with \`kubectl get events -A --field-selector type=Warning\`: ${notArrived}`;
 
 export const vaultSecretsOperatorAlerts = [

@@ -23,7 +23,7 @@ export const admissionAlerts = [
     severity: 'critical',
     query: `(sum(up{${own},pod=~"gatekeeper-controller-manager-.+"}) or vector(0)) < 1`,
     for: '5m',
-    problem: 'Gatekeeper does not answer, so its rules do not apply.',
+    problem: 'Gatekeeper does not answer. Pods of applications are refused in production, and not checked elsewhere.',
     fix: 'See `kubectl -n gatekeeper-system get pods`. If it stops deployments in production: [If Gatekeeper is down](admission.md#if-gatekeeper-is-down).',
   },
   {
@@ -40,8 +40,9 @@ export const admissionAlerts = [
     severity: 'warning',
     query: `${slowest} > 1`,
     for: '10m',
-    problem: 'Gatekeeper takes {{ $value | humanizeDuration }} to answer. After 3 seconds, its rules do not apply.',
-    fix: 'See the CPU of its pods: `kubectl -n gatekeeper-system top pods`.',
+    problem:
+      'Gatekeeper takes {{ $value | humanizeDuration }} to answer. After 3 seconds, the API server treats it as down.',
+    fix: 'Look for restarts and busy nodes: `kubectl -n gatekeeper-system get pods -o wide`. If the load is normal, raise `helmValues.gatekeeper.replicas`.',
   },
   {
     name: 'GatekeeperRefusals',

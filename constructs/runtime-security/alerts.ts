@@ -40,7 +40,7 @@ export function runtimeAlerts(namespace: string, stackNamespace: string) {
       query: `rate(falcosecurity_scap_n_drops_total{namespace="${namespace}"}[5m]) > 1`,
       for: '10m',
       problem: 'Falco on {{ $labels.pod }} is too slow, and misses events.',
-      fix: 'Find the program with the most system calls on this node. If its load is normal, raise `driver.modernEbpf.bufSizePreset` of Falco.',
+      fix: 'Find the program with the most system calls on this node. If its load is normal, raise `helmValues.falco.driver.modernEbpf.bufSizePreset`.',
     },
   ] satisfies readonly Alert[];
 }

@@ -15,7 +15,7 @@ export function snapshotAlerts({ namespace, schedule }: { readonly namespace: st
       query: `time() - (kube_cronjob_status_last_successful_time${job} or kube_cronjob_created${job}) > ${hours} * 3600`,
       for: '5m',
       problem: 'The last snapshot of Vault is {{ $value | humanizeDuration }} old.',
-      fix: `See the log of the last job: \`kubectl -n ${namespace} logs -l app.kubernetes.io/name=${snapshotJobName} --all-containers\`.`,
+      fix: 'Follow the runbook [Snapshots are missing](runbooks/snapshots.md).',
     },
   ] satisfies readonly Alert[];
 }

@@ -13,6 +13,8 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
   const own = `namespace="${namespace}"`;
   // The metrics of a former leader keep their last value for a day.
   const onLeader = `and on (pod) vault_core_active{${own}} == 1`;
+  const auditRunbook = '[Audit logs do not reach their bucket](runbooks/audit-logs.md)';
+  const auditLog = '[audit log](runbooks/debugging.md#3-collect-the-logs)';
   const volume = (metric: string) => `kubelet_volume_stats_${metric}_bytes{${own}}`;
   return [
     {
@@ -56,7 +58,7 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
       query: `rate(vault_audit_sink_failure{${own}}[5m]) > 0`,
       problem:
         'An audit device of {{ $labels.pod }} cannot log. If the other one fails too, Vault denies all requests.',
-      fix: 'See `kubectl -n vault exec {{ $labels.pod }} -c vault -- df -h`, and make room on a full volume: [Limits](limits.md).',
+      fix: `See whether its volume is full: \`kubectl -n vault exec {{ $labels.pod }} -c vault -- df -h\`. Then follow the runbook ${auditRunbook}.`,
     },
     {
       name: 'VaultAuditNotUploaded',
@@ -64,7 +66,7 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
       // The containers end when they cannot do their work (constructs/vault-server/sidecars.ts).
       query: `increase(kube_pod_container_status_restarts_total{${own},container=~"audit-.+"}[30m]) > 0`,
       problem: 'Audit logs of {{ $labels.pod }} are not uploaded. An attacker on its node could delete them.',
-      fix: 'See the reason: `kubectl -n vault logs {{ $labels.pod }} -c {{ $labels.container }} --previous`.',
+      fix: `See the reason: \`kubectl -n vault logs {{ $labels.pod }} -c {{ $labels.container }} --previous\`. Then follow the runbook ${auditRunbook}.`,
     },
     {
       name: 'VaultCertificateExpires',
@@ -74,7 +76,7 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
       for: '15m',
       problem:
         'The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}. Then no client can connect.',
-      fix: 'See `kubectl -n vault describe certificate vault-server`, and the log of the container `certificate-reloader`.',
+      fix: "Follow the runbook [Clients reject Vault's certificate](runbooks/certificate.md), from its step 2.",
     },
     {
       name: 'VaultVolumeFull',
@@ -83,7 +85,7 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
       query: `${volume('available')} / ${volume('capacity')} < 0.15`,
       for: '5m',
       problem: 'The volume {{ $labels.persistentvolumeclaim }} is almost full.',
-      fix: 'Audit volume: see why logs are not uploaded, as for VaultAuditNotUploaded. Data volume: [Resize Vault](changes.md#resize-vault).',
+      fix: `For an audit volume, follow the runbook ${auditRunbook}. For a data volume, [resize Vault](changes.md#resize-vault).`,
     },
     {
       name: 'VaultSlow',
@@ -107,7 +109,7 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
       query: `vault_expire_num_leases{${own}} > 100000 ${onLeader}`,
       for: '5m',
       problem: 'Vault has {{ $value }} leases. Each makes its next start slower.',
-      fix: 'Find clients that log in for each request: `vault list sys/leases/lookup/auth`. Shorten the TTL of their role.',
+      fix: `Search the ${auditLog} for clients that log in for each request. Shorten the TTL of their role.`,
     },
     {
       name: 'VaultManyTokens',
@@ -115,7 +117,7 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
       query: `sum(rate(vault_token_creation{${own}}[5m])) * 60 > 100`,
       for: '5m',
       problem: 'Vault creates {{ $value }} tokens a minute.',
-      fix: 'Find the client in the audit log, and let it keep its token: [Collect diagnostics](runbooks/debugging.md).',
+      fix: `Find the client in the ${auditLog}, and let it keep its token.`,
     },
   ] satisfies readonly Alert[];
 }
