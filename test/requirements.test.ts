@@ -23,7 +23,7 @@ const ids = list.split(/,\s+/).flatMap((entry) => {
   return range(`${name}${/^[A-Z]/.test(name) ? '-' : ' '}${from}`, to);
 });
 
-const rows = [...doc.matchAll(/^\| (.+?) \| (.+) \|$/gm)]
+const rows = [...doc.slice(doc.indexOf('\n## ')).matchAll(/^\| (.+?) \| (.+) \|$/gm)]
   .filter(([, id]) => id !== 'id')
   .map(([, id = '', cell = '']) => {
     const [first = '', last = first] = id.split(' to ');
