@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { htmlPage } from '../checks/access/html';
 import type { PageData } from '../checks/access/page/facts';
-import { possibleReaders, usersOf } from '../checks/access/readers';
+import { possibleReaders, readingUsersOf } from '../checks/access/readers';
 import type { AccessReport } from '../checks/access/report';
 import { inProject } from '../synth/project-root';
 import { colour, counted, paragraph, printable, table } from './output';
@@ -41,9 +41,11 @@ export function leftOut({ length }: readonly unknown[], limit = listLimit): read
   return length > limit ? [`  and ${length - limit} more, which --json and --html show`] : [];
 }
 
-export function readerLines({ readers, others }: Readers): readonly string[] {
-  const indented = (lines: readonly string[]) => lines.map((line) => `  ${printable(line)}`);
-  return [...indented(readers), ...(others.length > 0 ? ['Could get access:', ...indented(others)] : [])];
+/** @param details Lines to print below each reader, in the order of `readers`. */
+export function readerLines({ readers, others }: Readers, details: readonly (readonly string[])[] = []): readonly string[] {
+  const indented = (lines: readonly string[], indent = '  ') => lines.map((line) => indent + printable(line));
+  const detailed = readers.flatMap((line, index) => [...indented([line]), ...indented(details[index] ?? [], '    ')]);
+  return [...detailed, ...(others.length > 0 ? ['Could get access:', ...indented(others)] : [])];
 }
 
 /** Who can read a path in one environment, and who could get access to it. One sentence each. */
@@ -53,7 +55,7 @@ export interface Readers {
 }
 
 export function readersOf(path: string, report: AccessReport): Readers {
-  const readers = usersOf(path, report).filter(({ access }) => access.capabilities.includes('read'));
+  const readers = readingUsersOf(path, report);
   const { environment, iamRoles, copies, live } = report;
   return {
     readers: readers.map(({ principal: { name, logins }, access }) => {

@@ -20,7 +20,27 @@ export interface Login {
   readonly group?: string;
   /** The entity that logs in. Only in the report of a running Vault. @default - anyone who meets the conditions */
   readonly entity?: string;
+  /** Where each policy of the token is attached. Only in the answer of `access --live --path`. @default - not recorded */
+  readonly origins?: readonly PolicyOrigin[];
 }
+
+/** One way in which a token gets a policy. */
+export type PolicyOrigin = {
+  readonly policy: string;
+  /** The entity or identity group that has the policy. For `auth`, the path of a role, user, group or auth method. */
+  readonly name: string;
+} & (
+  | { readonly kind: 'auth' | 'entity' }
+  | {
+      readonly kind: 'group';
+      /** The group of which the entity is a direct member. It is `name` itself, or is nested in it. */
+      readonly memberOf: string;
+      /** The groups between `memberOf` and `name`. */
+      readonly through: readonly string[];
+      /** If `memberOf` is external: its name at the identity provider, and the path of the auth method. @default - none */
+      readonly alias?: { readonly name: string; readonly at: string };
+    }
+);
 
 const roleTypes = /^vault_(\w+_auth_backend_(role|user|group)|github_(team|user))$/;
 const nameArguments = ['role_name', 'role', 'team', 'user', 'name', 'groupname', 'group_name', 'username'];

@@ -20,6 +20,11 @@ export function usersOf(path: string, report: AccessReport): readonly User[] {
   });
 }
 
+/** The users of a path that may read it. */
+export function readingUsersOf(path: string, report: AccessReport): readonly User[] {
+  return usersOf(path, report).filter(({ access }) => access.capabilities.includes('read'));
+}
+
 /** A principal that cannot read a path, but could with escalated privileges, or with the right value for a template. */
 export interface PossibleReader {
   readonly principal: PrincipalReport;
@@ -28,7 +33,7 @@ export interface PossibleReader {
 }
 
 export function possibleReaders(path: string, report: AccessReport): readonly PossibleReader[] {
-  const readers = usersOf(path, report).filter(({ access }) => access.capabilities.includes('read'));
+  const readers = readingUsersOf(path, report);
   const logins = readers.flatMap(({ principal }) => principal.logins.map(({ at }) => at));
   const isReader = new Set(readers.map(({ principal }) => principal));
   // Other secrets engines and namespaces do not lead to this path.

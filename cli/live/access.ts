@@ -1,8 +1,9 @@
 import { type LiveFacts, outOfSight, unreadableLines } from '../../checks/access/live/facts';
+import { originLines } from '../../checks/access/live/origins';
 import { liveReport } from '../../checks/access/live/report';
 import { mountOf } from '../../checks/access/mount-of';
 import { Reaches } from '../../checks/access/page/reaches';
-import { possibleReaders, usersOf } from '../../checks/access/readers';
+import { possibleReaders, readingUsersOf, usersOf } from '../../checks/access/readers';
 import type { AccessReport } from '../../checks/access/report';
 import { findProjectRoot } from '../../synth/project-root';
 import { type AccessOptions, checkAccessOptions } from '../access-options';
@@ -25,6 +26,7 @@ export async function liveAccess(options: AccessOptions): Promise<void> {
       address: vault.vault.address,
       version: vault.version,
       ...(program && { program }),
+      withOrigins: path !== undefined,
       onProgress,
     }),
   );
@@ -112,11 +114,12 @@ function showReaders(given: string, report: AccessReport, json?: boolean): void 
     return;
   }
   const isMounted = mountOf(`${path}/`, new Set(mounts.map((mount) => mount.path))) !== undefined;
+  const origins = readingUsersOf(path, report).map(({ principal, access }) => originLines(principal.logins, access.policies));
   const lines = [
     colour.bold(`${printable(path)} in ${environment}`),
     ...(isMounted || !live.complete ? [] : [colour.yellow('Nothing is mounted at this path. Check its spelling.')]),
     'Can read it:',
-    ...readerLines(found),
+    ...readerLines(found, origins),
     ...verdict(live),
   ];
   console.log(lines.join('\n'));

@@ -2,7 +2,7 @@ import { groupBy } from '../../../constructs/vault/acl/group-by';
 import { accepts, candidatesAmong } from './acceptance';
 import type { LiveAlias, LiveAuth } from './contents';
 import { listIn, type Scope } from './policies';
-import { hasDirectory, isUser, keyAt, type Role, rolesOf } from './roles';
+import { fromParts, hasDirectory, isUser, keyAt, type Role, rolesOf } from './roles';
 
 /** Fields of an alias as templates name them, such as `name` or `metadata.role`. */
 export type AliasFields = Readonly<Record<string, string>>;
@@ -41,8 +41,8 @@ export class Method {
     if (type === 'userpass') return this.named(alias.name);
     if (hasDirectory(this.auth)) {
       const [user = this.general[0]] = this.named(alias.name).filter(isUser);
-      const ofGroups = groups.flatMap((name) => this.groupsNamed(name)).flatMap(({ policies }) => policies);
-      return user ? [{ ...user, policies: [...user.policies, ...ofGroups] }] : [];
+      const ofGroups = groups.flatMap((name) => this.groupsNamed(name));
+      return user ? [{ ...user, ...fromParts([user, ...ofGroups].flatMap(({ parts = [] }) => parts)) }] : [];
     }
     const { role, role_name: roleName, cert_name: certificate } = alias.metadata;
     const last = this.named(role ?? roleName ?? certificate ?? '');

@@ -17,18 +17,21 @@ interface Source {
   readonly version: string;
   /** The environment to compare with, and its stacks. @default - none */
   readonly program?: { readonly environment: string; readonly stacks: readonly SynthesizedStack[] };
-  /** Gets a line about the work. */
+  /** Whether each login records where its policies are attached. That makes the report much larger. @default false */
+  readonly withOrigins?: boolean;
+  /** Called with a line that describes the progress. */
   readonly onProgress?: (line: string) => void;
 }
 
-/** The report of `access` for a running Vault. Principals share the objects for equal rules. */
-export function liveReport(contents: VaultContents, { address, version, program, onProgress }: Source): AccessReport {
+/** Returns the report of `access` for a running Vault. To save memory, principals with an equal rule share one `Access` object. */
+export function liveReport(contents: VaultContents, source: Source): AccessReport {
+  const { address, version, program, withOrigins = false, onProgress } = source;
   const scopes = scopesOf(contents);
   const mounts = scopes.flatMap(mountsIn);
   const pathsOf = (some: readonly Mount[]) => some.map(({ path }) => path);
   const pkiMounts = pathsOf(mounts.filter(({ type }) => type === 'pki'));
   const policies = new ParsedPolicies(scopes);
-  const principals = principalsOf(tokensOf(scopes, policies), policies);
+  const principals = principalsOf(tokensOf(scopes, policies, withOrigins), policies);
   const escalations = new Escalations(mounts, pkiMounts);
   const refuses = refusesWildcards(version);
   const wildcards: FindingOf<string>[] = [];

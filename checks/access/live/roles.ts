@@ -14,6 +14,8 @@ export interface Role {
   readonly policies: readonly string[];
   /** Groups of the identity provider that every such login is in. */
   readonly groups: readonly string[];
+  /** The configuration, user and groups that `policies` come from, by path below the mount. @default - all come from the role itself */
+  readonly parts?: readonly Pick<Role, 'path' | 'policies'>[];
 }
 
 /** Methods whose logins get the policies of the configuration, of the user, and of all groups of the user. */
@@ -56,19 +58,25 @@ function boundBy(data: Data): readonly string[] {
 function directoryRoles(auth: LiveAuth): readonly Role[] {
   const { config = {}, type, roles } = auth;
   const isGroup = ({ folder }: LiveRole) => /groups|teams/.test(folder);
-  const groups = new Map(roles.filter(isGroup).map(({ name, data }) => [keyAt(auth, name), policiesOf(data)]));
+  const partOf = ({ folder, name, data }: LiveRole) => ({ path: `${folder}/${name}`, policies: policiesOf(data) });
+  const groups = new Map(roles.filter(isGroup).map((group) => [keyAt(auth, group.name), partOf(group)]));
   // At GitHub, the team and the user `default` stand for everyone.
   const ofAll = roles.filter(({ name }) => type === 'github' && name === 'default');
-  const common = withDefault([config, ...ofAll.map(({ data }) => data)].flatMap(policiesOf), config);
+  const common = [{ path: '', policies: withDefault(policiesOf(config), config) }, ...ofAll.map(partOf)];
   const accounts = accountArguments.filter((name) => config[name]).map((name) => `${name} ${config[name]}`);
   const bound = [...accounts, ...boundBy(config)];
   const named = roles.map((role) => {
     const memberOf = isGroup(role) ? [role.name] : listIn(role.data['groups']);
     const ofGroups = memberOf.flatMap((name) => groups.get(keyAt(auth, name)) ?? []);
-    return { ...roleOf(role, [...common, ...policiesOf(role.data), ...ofGroups], memberOf), bound };
+    return { ...roleOf(role, [], memberOf), bound, ...fromParts([...common, partOf(role), ...ofGroups]) };
   });
-  const policies = [...common, ...policyNames(config['unregistered_user_policies'])];
-  return auth.config ? [{ path: '', name: '', data: config, bound, policies, groups: [] }, ...named] : named;
+  const general = fromParts([...common, { path: '', policies: policyNames(config['unregistered_user_policies']) }]);
+  return auth.config ? [{ path: '', name: '', data: config, bound, groups: [], ...general }, ...named] : named;
+}
+
+/** Returns the fields of a role that has the policies of all these parts. */
+export function fromParts(parts: NonNullable<Role['parts']>): Pick<Role, 'policies' | 'parts'> {
+  return { parts, policies: parts.flatMap(({ policies }) => policies) };
 }
 
 /** The form in which a method compares the names of users and groups. */

@@ -1,9 +1,11 @@
-import type { Login } from '../logins';
+import { groupBy } from '../../../constructs/vault/acl/group-by';
+import type { Login, PolicyOrigin } from '../logins';
 import type { LiveAlias, LiveEntity } from './contents';
 import { type Group, Groups, type Who } from './identities';
 import { Method } from './method';
+import { GroupOrigins } from './origins';
 import { listIn, type ParsedPolicies, policyNames, type Scope } from './policies';
-import type { Role } from './roles';
+import { fromParts, type Role } from './roles';
 
 /** A kind of token that a login can give. */
 export interface Token {
@@ -11,11 +13,16 @@ export interface Token {
   readonly who: Who;
 }
 
-/** Every kind of token: one for each role, for each external group at a role, and for each entity that gets more or less than its role. */
-export function tokensOf(scopes: readonly Scope[], policies: ParsedPolicies): readonly Token[] {
+/**
+ * Returns every kind of token: one for each role, for each external group at a role, and for each entity whose access differs from its role's.
+ *
+ * @param withOrigins Whether each login records where its policies are attached.
+ */
+export function tokensOf(scopes: readonly Scope[], policies: ParsedPolicies, withOrigins: boolean): readonly Token[] {
   const groups = new Groups(scopes);
   const methods = scopes.flatMap((scope) => scope.contents.auths.map((auth) => new Method(auth, scope)));
   const byAccessor = new Map(methods.map((method) => [method.auth.accessor, method]));
+  const groupOrigins = new GroupOrigins(groups, byAccessor);
   const isPersonal = ({ login }: Token) => policies.named(allPolicies(login)).some((policy) => policy.isPersonal);
 
   const tokenOf = (method: Method, role: Role, who: Pick<Who, 'entity' | 'alias'>, direct: readonly Group[]): Token => {
@@ -26,7 +33,11 @@ export function tokensOf(scopes: readonly Scope[], policies: ParsedPolicies): re
     const ofGroups = all.filter((group) => group.prefix.startsWith(prefix)).flatMap((group) => named(group, group));
     const ofEntity = typeof who.entity === 'string' ? [] : named(who.entity, method.scope);
     const login = loginOf(method, role, [...named(role, method.scope), ...ofEntity, ...ofGroups]);
-    return { login, who: { ...who, method, groups: all } };
+    const origins = withOrigins && [
+      ...ownOrigins(method, role, who.entity),
+      ...[...new Set([...direct, ...reported])].flatMap((group) => groupOrigins.of(group, prefix)),
+    ];
+    return { login: origins ? { ...login, origins } : login, who: { ...who, method, groups: all } };
   };
   const newcomers = (method: Method, role: Role, direct: readonly Group[] = []) =>
     canLogIn(method, role)
@@ -82,9 +93,26 @@ function named({ policies }: Pick<Role, 'policies'>, { prefix }: Pick<Scope, 'pr
   return policyNames(policies).map((name) => prefix + name);
 }
 
-function loginOf({ auth, scope }: Method, { path, data, bound }: Role, policies: readonly string[]): Login {
+/** Returns the origins of the policies that a token gets from its auth method and from its entity. */
+function ownOrigins(method: Method, role: Role, entity: Who['entity']): readonly PolicyOrigin[] {
+  const { scope } = method;
+  const from = (holder: Pick<Role, 'policies'>, kind: 'auth' | 'entity', name: string) =>
+    [...new Set(named(holder, scope))].map((policy) => ({ policy, kind, name }));
+  const parts = [...groupBy(role.parts ?? [role], ({ path }) => path)];
+  return [
+    ...parts.flatMap(([path, same]) => from(fromParts(same), 'auth', pathAt(method, path))),
+    ...(typeof entity === 'string' ? [] : from(entity, 'entity', scope.prefix + entity.name)),
+  ];
+}
+
+function pathAt({ auth, scope }: Method, below: string): string {
+  return `${scope.prefix}auth/${auth.path}${below && `/${below}`}`;
+}
+
+function loginOf(method: Method, { path, data, bound }: Role, policies: readonly string[]): Login {
+  const { auth } = method;
   return {
-    at: `${scope.prefix}auth/${auth.path}${path && `/${path}`}`,
+    at: pathAt(method, path),
     method: /^(jwt|oidc)$/.test(auth.type) ? String(data['role_type'] ?? auth.type) : auth.type,
     bound,
     policies: [...new Set(policies)].filter((name) => name !== 'default').sort(),

@@ -71,6 +71,30 @@ test('for every identity that can log in, the answers equal those of sys/capabil
   }
 });
 
+test('--path names the groups through which a reader gets the policy', async () => {
+  const below = async (path: string, reader: string) => {
+    const { stdout } = await live(['--path', path]);
+    return new RegExp(`^  ${reader}, through .*\\n((?:    .*\\n)*)`, 'm').exec(stdout)![1]!.match(/\S.*/g);
+  };
+  const alice = 'entity Alice at auth/userpass/users/alice';
+  expect(await below('shop/catalog/db', alice)).toEqual(['gets shop-developers from group "Shop Team"']);
+  expect(await below('secret/people/Alice/notes', alice)).toEqual([
+    'gets personal from the entity itself',
+    'gets personal from group "staff", which contains its group "Shop Team" through "engineering"',
+  ]);
+  expect(await below('secret/wiki', 'group ops')).toEqual([
+    'gets everyone from auth/ldap',
+    'gets everyone from group "staff", which contains its external group "ops" ("Ops" at auth/ldap) through "engineering"',
+  ]);
+  expect(await below('shop/checkout/stripe', 'shop-checkout')).toBeNull();
+
+  const [{ readers, users }] = JSON.parse((await live(['--path', 'secret/wiki', '--json'])).stdout);
+  expect(readers).toContain('entity bob, through "secret/data/wiki" of policy everyone; auth/userpass/users/bob');
+  const bob = users.find(({ principal }: { principal: string }) => principal === 'entity bob');
+  const origin = { policy: 'everyone', kind: 'group', name: 'staff', memberOf: 'staff', through: [] };
+  expect(bob.logins[0].origins).toContainEqual(origin);
+});
+
 test('a disabled entity is nobody, as for Vault', async () => {
   const login = await vault.root.call('POST', 'auth/userpass/login/dave', {
     body: { password: vault.password },
