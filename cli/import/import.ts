@@ -16,6 +16,7 @@ import { checkTenantName } from '../tenant-new/tenant-source';
 import { writeAll } from '../write-all';
 import type { Adoption } from './adoption';
 import { adoptionOf } from './choose';
+import { refuseWeakToken } from './needed-policy';
 import { mountPaths, readChosen } from './read-chosen';
 import { adoptedText, firstApplyLines, leftAloneLines, nextSteps, waiverLines } from './report';
 import { tenantFiles, waiversSource } from './tenant-files';
@@ -39,9 +40,9 @@ export async function importTenant(name: string, mounts: readonly string[], opti
   // Terraform will import from the namespace of the environment.
   const { vault: existing } = environment.existing;
   const live = await connectLive({ ...process.env, ...(existing && { VAULT_NAMESPACE: existing.namespace }) }, stacks);
-  const { vault, chosen } = await withProgress(live.pace, (say) =>
-    readChosen(live, paths, options.secrets ?? true, say),
-  );
+  const withSecrets = options.secrets ?? true;
+  const { vault, chosen } = await withProgress(live.pace, (say) => readChosen(live, paths, withSecrets, say));
+  refuseWeakToken(vault, paths, withSecrets);
   const adoption = adoptionOf(vault, chosen, ownersIn(stacks));
   if (adoption.adopted.size === 0)
     throw new UserError([`Nothing of ${paths.join(', ')} can be imported.`, ...leftAloneLines(adoption)].join('\n'));

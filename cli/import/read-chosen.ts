@@ -22,9 +22,9 @@ export function mountPaths(given: readonly string[]): readonly string[] {
 }
 
 /**
- * Reads one namespace of Vault, and the contents of the chosen engines.
+ * Reads one namespace of Vault, and the contents of the chosen engines. Paths that the token may not read are part of the result.
  *
- * @throws UserError if Vault does not have one of the mounts, or the token cannot list the mounts and policies.
+ * @throws UserError if Vault does not have one of the mounts, or fails to list the mounts and policies.
  */
 export async function readChosen(
   live: LiveVault,
@@ -34,16 +34,15 @@ export async function readChosen(
 ): Promise<{ readonly vault: VaultContents; readonly chosen: Chosen }> {
   const vault = await readVault({ ...live, hasNamespaces: false }, onProgress);
   const tables = vault.unreadable.filter(({ path }) => /^sys\/(mounts|auth|policies\/acl\/)$/.test(path));
-  if (tables.length > 0) {
-    throw new UserError(
-      `The token cannot read ${tables.map(({ path, reason }) => `${path} (${reason})`).join(', ')}. docs/adopting.md lists what it needs.`,
-    );
-  }
+  const failed = tables.find(({ reason }) => reason !== 'permission denied');
+  if (failed) throw new UserError(`Cannot read ${failed.path} of ${live.vault.address}: ${printable(failed.reason)}`);
+  const isListed = (mount: string) =>
+    !tables.some(({ path }) => path === (mount.startsWith('auth/') ? 'sys/auth' : 'sys/mounts'));
   const ofAuth = ({ path }: LiveMount) => `auth/${path}`;
   const known = [...vault.mounts.map(({ path }) => path), ...vault.auths.map(ofAuth)].filter(
     (one) => !builtIn.test(one),
   );
-  const unknown = paths.find((path) => !known.includes(path));
+  const unknown = paths.find((path) => isListed(path) && !known.includes(path));
   if (unknown !== undefined) {
     const advice = known.includes(`auth/${unknown}`) ? `Did you mean auth/${unknown}?` : suggestion(unknown, known);
     throw new UserError(`mount: Vault at ${live.vault.address} has no mount ${shown(unknown)}. ${printable(advice)}`);

@@ -1,4 +1,6 @@
 import type { Data, LiveMount } from '../../checks/access/live/contents';
+import type { PolicyRule } from '../../constructs/vault/acl/rule';
+import { folderRules } from '../live/least-policy';
 import type { OnProgress, Reader } from '../live/reader';
 
 export interface NamedData {
@@ -23,13 +25,36 @@ export interface LiveEngine extends LiveMount {
   readonly others?: readonly (readonly [path: string, reason: string])[];
 }
 
-const others: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  database: {
-    config: 'Only Vault has the password of a connection.',
-    'static-roles': 'The import of a static role is not supported.',
-  },
-  pki: { issuers: 'Terraform cannot import an authority with its key.' },
-};
+/** What the import reads from one type of engine. Paths are relative to the mount. */
+interface EngineKind {
+  /** Path of the configuration. @default - none is read */
+  readonly config?: string;
+  /** Whether it has KV secrets. @default false */
+  readonly hasSecrets?: boolean;
+  /** Folder with its roles or keys. @default - none */
+  readonly items?: string;
+  /** Folders that are only listed, each with the reason why its objects cannot be imported. @default - none */
+  readonly others?: Readonly<Record<string, string>>;
+}
+
+const kinds: ReadonlyMap<string, EngineKind> = new Map(
+  Object.entries({
+    'kv-v2': { config: 'config', hasSecrets: true },
+    transit: { items: 'keys' },
+    database: {
+      items: 'roles',
+      others: {
+        config: 'Only Vault has the password of a connection.',
+        'static-roles': 'The import of a static role is not supported.',
+      },
+    },
+    pki: { items: 'roles', others: { issuers: 'Terraform cannot import an authority with its key.' } },
+  }),
+);
+
+function kindOf({ type, options }: LiveMount): EngineKind {
+  return kinds.get(type === 'kv' && options['version'] === '2' ? 'kv-v2' : type) ?? {};
+}
 
 /** Reads the contents of an engine. It reads nothing from a type that cannot be imported, such as version 1 of KV. */
 export async function readEngine(
@@ -38,18 +63,29 @@ export async function readEngine(
   withSecrets: boolean,
   onProgress: OnProgress,
 ): Promise<LiveEngine> {
-  const { path, type, options } = mount;
-  const each = (folder: string) => reader.each(`${path}/${folder}`, (data, name) => ({ name, data }));
-  if (type === 'transit') return { ...mount, items: await each('keys') };
-  if (type === 'kv' && options['version'] === '2') {
-    const config = await reader.read(`${path}/config`);
-    return { ...mount, config, secrets: withSecrets ? await readSecrets(reader, path, onProgress) : [] };
-  }
-  if (!Object.hasOwn(others, type)) return mount;
-  const listed = Object.entries(others[type]!).map(async ([folder, reason]) =>
+  const { path } = mount;
+  const { config, hasSecrets, items, others = {} } = kindOf(mount);
+  const listed = Object.entries(others).map(async ([folder, reason]) =>
     (await reader.list(`${path}/${folder}`)).map((name) => [`${path}/${folder}/${name}`, reason] as const),
   );
-  return { ...mount, others: (await Promise.all(listed)).flat(), items: await each('roles') };
+  return {
+    ...mount,
+    others: (await Promise.all(listed)).flat(),
+    config: config ? await reader.read(`${path}/${config}`) : undefined,
+    secrets: hasSecrets && withSecrets ? await readSecrets(reader, path, onProgress) : [],
+    items: items ? await reader.each(`${path}/${items}`, (data, name) => ({ name, data })) : [],
+  };
+}
+
+/** Returns the rules that `readEngine` needs. If the mount at `path` is not known, it returns the rules for every type. */
+export function engineRules(path: string, mount: LiveMount | undefined, withSecrets: boolean): readonly PolicyRule[] {
+  const rule = (below: string, ...capabilities: PolicyRule['capabilities']) => ({ path: `${path}/${below}`, capabilities });
+  return (mount ? [kindOf(mount)] : [...kinds.values()]).flatMap(({ config, hasSecrets, items, others = {} }) => [
+    ...Object.keys(others).map((folder) => rule(folder, 'list')),
+    ...(config ? [rule(config, 'read')] : []),
+    ...(hasSecrets && withSecrets ? [rule('metadata/*', 'read', 'list'), rule('subkeys/*', 'read')] : []),
+    ...(items ? folderRules(`${path}/${items}`, '+') : []),
+  ]);
 }
 
 async function readSecrets(reader: Reader, mount: string, onProgress: OnProgress): Promise<readonly LiveSecret[]> {

@@ -1,10 +1,12 @@
 import { authMethods } from '../../checks/access/live/auth-methods';
+import type { LiveMount } from '../../checks/access/live/contents';
 import { PolicyDocument } from '../../constructs/vault/acl/policy-document';
+import type { PolicyRule } from '../../constructs/vault/acl/rule';
 import type { LiveVault } from './connection';
 import { childrenOf, readMounts } from './read-vault';
 import { Reader } from './reader';
 
-/** The policy with which `readVault` reads all of this Vault, and nothing else. It lacks what lies behind the `unknown` paths. */
+/** Returns the smallest policy that `readVault` needs for this Vault. It is not complete if the token cannot read the `unknown` paths. */
 export async function leastPolicy(
   top: LiveVault,
 ): Promise<{ readonly hcl: string; readonly unknown: readonly string[] }> {
@@ -13,25 +15,38 @@ export async function leastPolicy(
   const namespaces = [top];
   for (const live of namespaces) {
     const prefix = live.vault.namespace.slice(top.vault.namespace.length);
-    const allowFolder = (folder: string, names: '+' | '*') => {
-      policy.allow(prefix + folder, 'list');
-      policy.allow(`${prefix}${folder}/${names}`, 'read');
-    };
-    for (const table of ['sys/mounts', 'sys/auth']) policy.allow(prefix + table, 'read');
-    allowFolder('sys/policies/acl', '*');
-    for (const kind of ['entity', 'group']) allowFolder(`identity/${kind}/id`, '+');
-    if (live.hasNamespaces) policy.allow(`${prefix}sys/namespaces`, 'list');
-
     const reader = new Reader(live.vault, live.pace);
-    for (const { path, type } of await readMounts(reader, 'sys/auth')) {
-      const { folders = [], config } = authMethods.get(type) ?? {};
-      // Names from a directory can have slashes. Below an AppRole, `*` would match its role ID too.
-      for (const folder of folders)
-        allowFolder(`auth/${path}/${folder}`, /^(ldap|okta|radius|kerberos)$/.test(type) ? '*' : '+');
-      if (config) policy.allow(`${prefix}auth/${path}/${config}`, 'read');
-    }
+    const auths = await readMounts(reader, 'sys/auth');
+    for (const rule of [...commonRules, ...auths.flatMap(authRules)]) policy.add({ ...rule, path: prefix + rule.path });
+    if (live.hasNamespaces) policy.allow(`${prefix}sys/namespaces`, 'list');
     namespaces.push(...(await childrenOf(live, reader)));
     unknown.push(...reader.unreadable.map(({ path }) => prefix + path));
   }
   return { hcl: policy.toHcl(), unknown };
+}
+
+/** Returns the rules that `Reader.each` needs for a folder. @param names `*` if the names in the folder can have slashes. */
+export function folderRules(folder: string, names: '+' | '*'): readonly PolicyRule[] {
+  return [
+    { path: folder, capabilities: ['list'] },
+    { path: `${folder}/${names}`, capabilities: ['read'] },
+  ];
+}
+
+/** The rules that `readVault` needs in every namespace, apart from those for its auth methods. */
+export const commonRules: readonly PolicyRule[] = [
+  { path: 'sys/mounts', capabilities: ['read'] },
+  { path: 'sys/auth', capabilities: ['read'] },
+  ...folderRules('sys/policies/acl', '*'),
+  ...folderRules('identity/entity/id', '+'),
+  ...folderRules('identity/group/id', '+'),
+];
+
+/** Returns the rules that `readVault` needs for one auth method. */
+export function authRules({ path, type }: Pick<LiveMount, 'path' | 'type'>): readonly PolicyRule[] {
+  const { folders = [], config } = authMethods.get(type) ?? {};
+  // Names from a directory can have slashes. Below an AppRole, `*` would match its role ID too.
+  const names = /^(ldap|okta|radius|kerberos)$/.test(type) ? '*' : '+';
+  const rules = folders.flatMap((folder) => folderRules(`auth/${path}/${folder}`, names));
+  return config ? [...rules, { path: `auth/${path}/${config}`, capabilities: ['read'] }] : rules;
 }

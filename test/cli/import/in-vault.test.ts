@@ -7,6 +7,8 @@ import { Terraform } from '../../../cli/clients/terraform';
 import type { VaultClient } from '../../../cli/clients/vault';
 import { withChangedDraft } from '../../../cli/draft';
 import { importTenant } from '../../../cli/import/import';
+import { mountPaths, readChosen } from '../../../cli/import/read-chosen';
+import { connectLive } from '../../../cli/live/connection';
 import { changedResources } from '../../../cli/plan/changed-resource';
 import { refusePlan } from '../../../cli/refused-plans';
 import { libraryRoot } from '../../../config/library';
@@ -18,6 +20,7 @@ import { startDevVault, withoutVault } from '../../servers/dev-vault';
 import { untidyPaths } from '../../servers/untidy/policies';
 import { startUntidyVault } from '../../servers/untidy/vault';
 import { contentsOf, emptyFolder, linkPackages, printedBy, runNew } from '../new-project';
+import { runProgram } from '../run-program';
 import { addMoreObjects } from './more-objects';
 
 restoreAfterEach();
@@ -54,13 +57,6 @@ afterAll(async () => {
   rmSync(root, { recursive: true });
 });
 
-/** What docs/adopting.md asks for. */
-const inEngines = ['config', 'metadata/*', 'subkeys/*', 'keys/*', 'roles/*', 'static-roles', 'issuers'];
-const neededPolicy = ['sys/mounts', 'sys/auth', 'sys/policies/acl/*', 'auth/*', 'identity/*']
-  .concat(inEngines.flatMap((path) => [`+/${path}`, `teams/+/${path}`]))
-  .map((path) => `path "${path}" { capabilities = ["read", "list"] }`)
-  .join('\n');
-
 async function tokenWith(server: VaultClient, name: string, policy: unknown): Promise<string> {
   await server.expect('PUT', `sys/policies/acl/${name}`, { body: { policy }, seconds: 60 });
   const body = { policies: [name], no_default_policy: true };
@@ -85,9 +81,49 @@ withVault('after an error, nothing is written', async () => {
   await expect(run(token, 'shop', ['approle'], {})).rejects.toThrow(
     "has no mount 'approle'. Did you mean auth/approle?",
   );
-  const blind = await tokenWith(vault.root, 'blind', 'path "sys/mounts" { capabilities = ["read"] }');
-  await expect(run(blind, 'shop', ['shop'], {})).rejects.toThrow('The token cannot read sys/auth (permission denied)');
   expect(contentsOf(root)).toEqual(before);
+});
+
+/** Imports with a policy that is too weak, and returns the policy that the command prints. */
+async function printedPolicy(weak: string, denied: string, args = mounts): Promise<string> {
+  const variables = { ...vault.variables, VAULT_TOKEN: await tokenWith(vault.root, 'weak', weak) };
+  const [folder, files] = [process.cwd(), contentsOf(root)];
+  process.chdir(root);
+  const { status, stdout, stderr } = await runProgram(['import', 'shop', ...args], variables).finally(() =>
+    process.chdir(folder),
+  );
+  expect(stdout).toContain('path "shop/config"');
+  expect([status, stderr]).toEqual([1, expect.stringContaining(`The token cannot read ${denied}`)]);
+  expect(contentsOf(root)).toEqual(files);
+  return stdout;
+}
+
+const reading = (...paths: readonly string[]) =>
+  paths.map((path) => `path "${path}" { capabilities = ["read"] }`).join('\n');
+let neededPolicy: string;
+
+withVault('a weak token gets a policy that reads as much as root does, but no value and no role ID', async () => {
+  const readWith = async (token: string) =>
+    readChosen(await connectLive({ ...vault.variables, VAULT_TOKEN: token }), mountPaths(mounts), true, () => {});
+  const closed = ['shop/data/checkout/stripe', 'legacy/ftp', 'db/creds/reader', 'auth/approle/role/backup/role-id'];
+  neededPolicy = await printedPolicy(reading('sys/mounts', 'sys/auth'), 'auth/approle/role/, auth/aws-eu/role/');
+  expect(neededPolicy).not.toMatch(/"(legacy|auth\/\+)\//);
+  // This token cannot find out the types of the mounts.
+  const general = await printedPolicy(reading('cubbyhole/*'), 'identity/entity/id/, identity/group/id/, sys/auth and 2 more');
+  expect(general).toContain('KV version 1');
+  for (const policy of [neededPolicy, general]) {
+    const token = await tokenWith(vault.root, 'printed', policy);
+    expect(await readWith(token)).toEqual(await readWith(vault.variables.VAULT_TOKEN));
+    expect(new Set(Object.values(await vault.capabilities(token, closed)).flat())).toEqual(new Set(['deny']));
+  }
+  await vault.root.expect('DELETE', 'sys/policies/acl/printed', { seconds: 60 });
+});
+
+withVault('one denied path stops the import, and --no-secrets needs no rule for secrets', async () => {
+  const weak = `${neededPolicy}path "shop/config" { capabilities = ["deny"] }`;
+  const policy = await printedPolicy(weak, 'shop/config (permission denied)', ['shop', '--no-secrets']);
+  expect(policy).not.toMatch(/metadata|subkeys|transit/);
+  await vault.root.expect('DELETE', 'sys/policies/acl/weak', { seconds: 60 });
 });
 
 withVault('the import only reads, and reads no value', async () => {
