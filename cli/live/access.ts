@@ -14,7 +14,7 @@ import { leastPolicy } from './least-policy';
 import { withProgress } from './progress';
 import { readVault } from './read-vault';
 
-/** `access --live`. Exits with 3 if a part of Vault could not be read. */
+/** Runs `access --live`. Exits with 3 if a part of Vault could not be read. */
 export async function liveAccess(options: AccessOptions): Promise<void> {
   checkAccessOptions(options);
   const { env, policy, json, path, html } = options;
@@ -40,7 +40,7 @@ export async function liveAccess(options: AccessOptions): Promise<void> {
 }
 
 async function programOf(environment: string) {
-  // Loading CDKTF and its providers takes longer than reading most Vaults.
+  // Imported only for --env, because loading CDKTF and its providers takes longer than reading most Vaults.
   const { stacks } = (await import('../../synth/synthesize')).synthesize({ environment });
   return { environment, stacks: stacks.filter((stack) => stack.environment.name === environment) };
 }
@@ -125,7 +125,7 @@ function showReaders(given: string, report: AccessReport, json?: boolean): void 
   console.log(lines.join('\n'));
 }
 
-/** Prints a list with one report, as `access --json` does. One text for all principals could be longer than Node.js allows. */
+/** Prints a list with one report, as `access --json` does. Each principal is printed separately, because Node.js limits the length of a string. */
 function printJson({ principals, ...rest }: AccessReport): void {
   const text = JSON.stringify([{ ...rest, principals: [] }], null, 2);
   console.log(text.slice(0, text.lastIndexOf('[]') + 1));

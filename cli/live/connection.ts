@@ -11,7 +11,7 @@ import { Pace } from './pace';
 
 /** A running Vault to read from. */
 export interface LiveVault {
-  /** Has the caller's token and namespace. */
+  /** Client with the caller's token and namespace. */
   readonly vault: VaultClient;
   readonly pace: Pace;
   readonly version: string;
@@ -22,7 +22,7 @@ export interface LiveVault {
 /**
  * Connects to any Vault with the variables of the `vault` command, and with the token that `vault login` stored.
  *
- * @param stacks Their address of Vault is used if VAULT_ADDR is not set. @default - none
+ * @param stacks Stacks that provide the address of Vault if VAULT_ADDR is not set. @default - none
  * @throws UserError if a variable is invalid, there is no token, or Vault is not available.
  * @see https://developer.hashicorp.com/vault/docs/commands#configure-environment-variables
  */

@@ -4,10 +4,10 @@ import { UserError } from '../../constructs/user-error';
 import { manyConnections } from '../clients/http';
 import type { Answer } from '../clients/vault';
 
-/** Longest time for which Vault may refuse all requests. */
+/** The command fails if Vault throttles every request for this long. */
 const patienceMinutes = 10;
 
-/** Sends many requests side by side. When Vault throttles one, all pause, and fewer run at the same time afterwards. */
+/** Limits concurrent requests. When Vault answers with status 429, all requests pause, and the concurrency is halved. */
 export class Pace {
   private window: number = manyConnections;
   private running = 0;
@@ -59,7 +59,7 @@ export class Pace {
   }
 
   private slowDown({ retryAfter }: Answer): void {
-    // Requests that were refused together count once.
+    // Concurrent requests are often throttled together. Only the first of them reduces the concurrency.
     if (!this.isThrottled) [this.pauses, this.window] = [this.pauses + 1, Math.max(1, this.window / 2)];
     this.refusedSince ??= Date.now();
     const until = Date.now() + Math.max(askedPause(retryAfter), Math.min(10_000, 100 * 2 ** this.pauses));

@@ -13,7 +13,7 @@ export async function withProgress<T>(pace: Pace, work: (onProgress: OnProgress)
     const line = printable(`Reading Vault. ${latest}${pace.isThrottled ? ' (waiting for its rate limit)' : ''}`);
     stderr.write(stderr.isTTY ? `\r${line.slice(0, (stderr.columns || 80) - 1)}\u001b[K` : `${line}\n`);
   };
-  // The timer shows waiting. It does not fire while the report is computed.
+  // The timer updates the line while requests wait. It cannot fire while the report is computed, so the callback updates the line too.
   const timer = setInterval(show, milliseconds);
   try {
     return await work((line) => {

@@ -12,9 +12,9 @@ import type { LiveVault } from './connection';
 import { type OnProgress, Reader } from './reader';
 
 /**
- * Reads the configuration of the namespace of the client, and of all below it. It reads no value of a secret, and writes nothing.
+ * Reads the configuration of the client's namespace and its descendants. It reads no value of a secret, and writes nothing.
  *
- * @throws UserError if Vault does not answer, is sealed, or refuses the token itself. Other refusals are part of the result.
+ * @throws UserError if Vault does not answer, is sealed, or refuses the token itself. A denied path is listed in `unreadable` instead.
  */
 export async function readVault(live: LiveVault, onProgress?: OnProgress): Promise<VaultContents> {
   const reader = new Reader(live.vault, live.pace, onProgress);
@@ -38,7 +38,7 @@ export async function readVault(live: LiveVault, onProgress?: OnProgress): Promi
   };
 }
 
-/** Returns a connection to each namespace directly below that of the client. */
+/** Returns a connection to each direct child of the client's namespace. */
 export async function childrenOf(live: LiveVault, reader: Reader): Promise<readonly LiveVault[]> {
   const names = live.hasNamespaces ? await reader.list('sys/namespaces') : [];
   return names.map((name) => ({ ...live, vault: live.vault.inNamespace(live.vault.namespace + name) }));

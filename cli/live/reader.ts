@@ -4,10 +4,10 @@ import { manyConnections } from '../clients/http';
 import { encodedPath, type VaultClient } from '../clients/vault';
 import type { Pace } from './pace';
 
-/** Gets a line such as `identity/entity/id: 200 of 20000`. */
+/** Called with a line of progress, such as `identity/entity/id: 200 of 20000`. */
 export type OnProgress = (line: string) => void;
 
-/** Reads and lists in one namespace, and sends no other kind of request. It records what Vault refuses. */
+/** Reads and lists in one namespace, and sends no other kind of request. It records the paths that it cannot read. */
 export class Reader {
   readonly unreadable: Unreadable[] = [];
 
@@ -32,7 +32,7 @@ export class Reader {
       });
     const errors = [body?.errors ?? []].flat().join(' ').replace(/\s+/g, ' ').trim();
     if (status === 200 && body?.data) return body.data;
-    // Vault also answers 404 for a path that it does not have, but then with an error.
+    // A 404 without an error message means a missing object. With a message, it means an unsupported path, which is recorded.
     if (status === 204 || (status === 404 && !errors)) return undefined;
     if (status === 403 && errors.includes('invalid token')) {
       throw new UserError(`Vault at ${vault.address} refuses the token: it is invalid or expired. Log in again.`);

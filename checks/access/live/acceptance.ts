@@ -3,7 +3,7 @@ import type { Data, LiveAlias } from './contents';
 import { listIn } from './policies';
 import { matchesGlob, type Role } from './roles';
 
-/** Whether a role accepts an alias. Undefined if that depends on more than Vault has stored. */
+/** Whether the owner of an entity alias can log in with a role. Undefined if that depends on claims or labels that Vault does not store. */
 export function accepts(type: string, role: Data, alias: LiveAlias): boolean | undefined {
   const { name } = alias;
   const among = (list: unknown, value: string) => listIn(list).some((glob) => matchesGlob(glob, value));
@@ -26,7 +26,7 @@ export function accepts(type: string, role: Data, alias: LiveAlias): boolean | u
   return onName.length === claims.length ? true : undefined;
 }
 
-/** Returns a function that finds the roles that can accept an alias for certain, without a look at thousands of others. */
+/** Indexes the roles of an auth method. The returned function finds the roles for which `accepts` can be true, so the others are not tested. */
 export function candidatesAmong(type: string, roles: readonly Role[]): (alias: LiveAlias) => readonly Role[] {
   if (type === 'kubernetes') {
     const named = roles.flatMap((role) =>

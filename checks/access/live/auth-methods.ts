@@ -1,7 +1,8 @@
-/** Where an auth method keeps what decides about policies. Paths are relative to its mount. */
+/** The endpoints of an auth method that assign policies to logins. Paths are relative to its mount. */
 interface AuthMethod {
+  /** Folders with roles, users, groups or certificates. */
   readonly folders: readonly string[];
-  /** An endpoint that returns no credentials. @default - none is read */
+  /** Path of its configuration. It must return no credentials. @default - none is read */
   readonly config?: string;
 }
 

@@ -5,11 +5,11 @@ export type Data = Readonly<Record<string, unknown>>;
 export interface VaultContents {
   /** Full path with a slash at its end, such as `admin/team/`. Empty for the root namespace. */
   readonly namespace: string;
-  /** ACL policies, with `default` and without `root`. */
+  /** ACL policies, including `default` but not `root`. */
   readonly policies: readonly LivePolicy[];
-  /** Secrets engines, with the built-in `sys`, `identity` and `cubbyhole`. */
+  /** Secrets engines, including the built-in `sys`, `identity` and `cubbyhole`. */
   readonly mounts: readonly LiveMount[];
-  /** Auth methods, with `token`, which has the token roles. */
+  /** Auth methods, including `token`. Its roles are the token roles. */
   readonly auths: readonly LiveAuth[];
   readonly entities: readonly LiveEntity[];
   readonly groups: readonly LiveGroup[];
@@ -26,9 +26,9 @@ export interface LivePolicy {
 }
 
 export interface LiveMount {
-  /** Without slashes at its ends. An auth method has no `auth/` before it. */
+  /** Mount path, without slashes at its ends. The path of an auth method does not start with `auth/`. */
   readonly path: string;
-  /** `kv` for both versions: see `options.version`. */
+  /** Type of the plugin. Both versions of KV have the type `kv`, and `options.version` tells them apart. */
   readonly type: string;
   readonly accessor: string;
   readonly description: string;
@@ -40,12 +40,12 @@ export interface LiveMount {
 }
 
 export interface LiveAuth extends LiveMount {
-  /** Read for the methods that have a `config` in `authMethods`. Vault leaves passwords out. @default - none */
+  /** Configuration of the method, if `authMethods` has a path for it. Vault omits passwords. @default - none */
   readonly config?: Data;
   readonly roles: readonly LiveRole[];
 }
 
-/** A role of an auth method, or what takes its place: a user, a group, a team or a certificate. */
+/** An object of an auth method that assigns policies: a role, user, group, team or certificate. */
 export interface LiveRole {
   /** Folder below the mount: `role`, `roles`, `users`, `groups`, `certs`, `map/teams` or `map/users`. */
   readonly folder: string;
@@ -59,7 +59,7 @@ export interface LiveAlias {
   readonly name: string;
   /** Accessor of the auth method. */
   readonly accessor: string;
-  /** Set by the last login. */
+  /** Metadata that the auth method stored at the last login. */
   readonly metadata: Readonly<Record<string, string>>;
   readonly customMetadata: Readonly<Record<string, string>>;
 }
@@ -67,7 +67,7 @@ export interface LiveAlias {
 interface Member {
   readonly id: string;
   readonly name: string;
-  /** As stored. Vault ignores their case. */
+  /** Names of the attached policies, as stored. Vault ignores their case. */
   readonly policies: readonly string[];
   readonly metadata: Readonly<Record<string, string>>;
 }
@@ -78,7 +78,7 @@ export interface LiveEntity extends Member {
 }
 
 export interface LiveGroup extends Member {
-  /** Whether an auth method decides the members, at each login. */
+  /** Whether the identity provider defines the members. Vault updates the membership at each login. */
   readonly external: boolean;
   /** Name of an external group at its auth method. @default - none */
   readonly alias?: LiveAlias;
@@ -88,13 +88,13 @@ export interface LiveGroup extends Member {
 }
 
 export interface Unreadable {
-  /** API path, without the namespace. That of a list ends in a slash. */
+  /** API path, without the namespace. The path of a list request ends in a slash. */
   readonly path: string;
   /** For example `permission denied`. */
   readonly reason: string;
 }
 
-/** A namespace, and all below it. */
+/** Returns a namespace and all its descendants. */
 export function namespacesIn(contents: VaultContents): readonly VaultContents[] {
   return [contents, ...contents.children.flatMap(namespacesIn)];
 }

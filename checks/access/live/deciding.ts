@@ -1,4 +1,4 @@
-// A running Vault has too many secrets and principals to store which rule reaches which path. So a path is evaluated when someone asks.
+// A running Vault has too many secrets and principals to store the matching rule for each pair. So rules are matched on demand.
 
 import { compare, matches, type Pattern, patternOf } from '../../../constructs/vault/acl/pattern';
 import type { Access, AccessReport, PrincipalReport } from '../report';
@@ -11,8 +11,8 @@ function patternIn(access: Access): Pattern {
 }
 
 /**
- * Returns a function that finds the rule of a principal that decides about a path, as `sys/capabilities` does. It can be a rule of the
- * principal `default`.
+ * Returns a function that finds the rule that Vault applies to a principal at this path, as `sys/capabilities` does. The rule can come
+ * from the policy `default`.
  */
 export function decidingAt(
   path: string,
@@ -22,7 +22,7 @@ export function decidingAt(
   const best = (rules: readonly Access[], asked: string): Access | undefined =>
     rules
       .filter((one) => matches(patternIn(one), asked))
-      // Of two rules for one path, the principal's own is first. It has the merged capabilities.
+      // For equal paths, the principal's own rule stays first. It already includes the capabilities from `default`.
       .sort((a, b) => (a.path === b.path ? 0 : compare(patternIn(a), patternIn(b)).order))[0];
   return ({ access, withoutDefault }) => {
     const rules = withoutDefault ? access : [...access, ...ofDefault];
@@ -33,7 +33,7 @@ export function decidingAt(
   };
 }
 
-/** Returns the values that make a rule with open templates read a path, such as `identity.entity.name is 'alice'`. */
+/** Returns the condition under which a rule with unresolved templates allows reading a path, such as `identity.entity.name is 'alice'`. */
 export function conditionFor(path: string, { path: rule, capabilities }: Access): string | undefined {
   if (!rule.includes('{{') || !capabilities.includes('read')) return undefined;
   const parts = rule.split(/\{\{(.*?)\}\}/s);

@@ -13,10 +13,10 @@ import type { Data, VaultContents } from './contents';
 import { isCeiling, listIn, type ParsedPolicies, policyNames } from './policies';
 import { policiesOf } from './roles';
 
-/** The facts about objects, by the name of the object and then of the fact. An empty fact is not set, and an undefined one not known. */
+/** The settings to compare, by object name and setting name. An empty value means that it is not set. Undefined means that it is unknown. */
 type Objects = ReadonlyMap<string, Readonly<Record<string, string | undefined>>>;
 
-/** Where the policies, mounts, roles and groups of a Vault differ from the stacks of an environment. What could not be read is left out. */
+/** Compares the policies, mounts, roles and groups of a Vault with the stacks of an environment. Objects that could not be read are skipped. */
 export function differences(
   contents: VaultContents,
   policies: ParsedPolicies,
@@ -27,7 +27,7 @@ export function differences(
     refused.some((one) => one === path || (one.endsWith('/') && path.startsWith(one)));
   const anyRefused = (start: string) => refused.some((one) => one.startsWith(start));
   const inVault = [...policies.byName.values()].filter((policy) => policy.namespace === '' && !isCeiling(policy));
-  // The program has accessors as `<path>`.
+  // Policies of the program have the placeholder `<mount path>` for an accessor, so Vault's accessors get the same form.
   const withPaths = (path: string) =>
     contents.auths.reduce((text, auth) => text.replaceAll(auth.accessor, `<${auth.path.replaceAll('/', ':')}>`), path);
   return [
@@ -74,13 +74,13 @@ function mountFacts(contents: VaultContents, stacks: readonly SynthesizedStack[]
   ];
 }
 
-/** Fields of a role that decide who can log in, and for how long. Vault has defaults for those that end in `_type`. */
+/** Fields of a role that decide who can log in, and for how long. Fields that end in `_type` are skipped, because Vault fills in defaults. */
 const compared = /^(bound_(?!.*_type$)|audience$|\w+_bound_cidrs$|token_(ttl|max_ttl|period|no_default_policy)$)/;
 
 function roleFacts({ auths }: VaultContents, stacks: readonly SynthesizedStack[]): readonly [Objects, Objects] {
   const factsOf = (data: Data, policies: readonly string[], text: (value: unknown) => string) => {
     const fields = Object.entries(data).filter(([name]) => compared.test(name));
-    // The provider has plurals for some lists of the API, and Vault drops the `/32` of a range.
+    // The provider uses plural names for some fields of the API, such as `bound_iam_principal_arns`.
     const facts = fields.map(([name, value]) => [
       name.replace(/(?<=^bound_.*(arn|_id|region))s$/, ''),
       textOf(value, text),
@@ -108,7 +108,7 @@ function roleFacts({ auths }: VaultContents, stacks: readonly SynthesizedStack[]
   return [new Map(found), new Map(wanted)];
 }
 
-/** A value as a sorted list. Undefined if only Terraform can resolve it. */
+/** Formats a value as a sorted list, without the `/32` that Vault drops from a range. Undefined if only Terraform can resolve the value. */
 function textOf(value: unknown, text: (value: unknown) => string): string | undefined {
   const list = (one: unknown) => [...new Set([one || []].flat().flatMap((item) => listIn(text(item))))].sort();
   const items = isBlock(value)
@@ -127,14 +127,14 @@ function identityFacts(contents: VaultContents, stacks: readonly SynthesizedStac
   const text = (all: Iterable<string>) => textOf([...all], String);
   const declared = new Set(nodes.map(({ kind, name }) => `${kind} ${name}`));
   const groups = contents.groups.map(({ name, policies, external, alias, entityIds, groupIds }) => {
-    // Logins decide the members of an external group.
+    // The identity provider defines the members of an external group, so they are not compared.
     const members = external ? [] : [...entityIds, ...groupIds].map((id) => names.get(id) ?? id);
     return [
       `group ${name}`,
       { policies: text(policyNames(policies)), members: text(members), alias: alias?.name },
     ] as const;
   });
-  // Logins create entities too.
+  // Vault creates an entity at each first login. Those are skipped, unless they have policies or the program declares them.
   const entities = contents.entities
     .filter(({ name, policies }) => policies.length > 0 || declared.has(`entity ${name}`))
     .map(({ name, policies }) => [`entity ${name}`, { policies: text(policyNames(policies)) }] as const);

@@ -1,12 +1,12 @@
 import type { FindingOf } from '../../../constructs/vault/acl/finding';
 import type { Unreadable } from './contents';
 
-/** What a report has only if it was read from a running Vault. Paths and names begin with their child namespace. */
+/** The part of a report that exists only for a running Vault. Paths and names in a child namespace start with that namespace. */
 export interface LiveFacts {
   readonly address: string;
-  /** Namespace that was read, with those below it. Empty for the root namespace. */
+  /** The namespace that was read, together with its descendants. Empty for the root namespace. */
   readonly namespace: string;
-  /** False if anything is `unreadable`. Others can then have access too, and those who are listed can have less. */
+  /** False if anything is `unreadable`. Principals can then be missing, and the listed ones can have more or less access than shown. */
   readonly complete: boolean;
   readonly unreadable: readonly Unreadable[];
   /** Likely mistakes in policies, and in the roles, entities and groups that name them. */
@@ -17,13 +17,13 @@ export interface LiveFacts {
   readonly differences?: readonly string[];
 }
 
-/** What no report can know, whatever it may read. */
+/** Returns a sentence about the tokens that even a complete report does not list. */
 export function outOfSight({ namespace }: LiveFacts): string {
   const above = namespace ? `, and logins in the namespaces above ${namespace}` : '';
   return `Not listed: tokens that were created with policies of their own${above}.`;
 }
 
-/** One line for each reason and folder, because a token that may not read one entity may not read thousands. */
+/** Returns a line for each unreadable path. More than five paths with the same folder and reason share one line, because there can be thousands. */
 export function unreadableLines({ unreadable }: LiveFacts): readonly string[] {
   const alike = new Map<string, Unreadable[]>();
   for (const one of unreadable) {

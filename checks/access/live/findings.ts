@@ -13,7 +13,7 @@ import { allPolicies } from './tokens';
 
 type Finding = FindingOf<string>;
 
-/** The findings of `acl lint` for each policy, and for each two that overlap and that a token has together. */
+/** Runs `acl lint` on each policy, and on each pair of overlapping policies that some token has together. */
 export function policyFindings(
   policies: ParsedPolicies,
   principals: readonly LivePrincipal[],
@@ -54,7 +54,7 @@ function overlappingPairs(policies: readonly ParsedPolicy[], principals: readonl
   for (const [name, tokens] of tokensWith) {
     const beside = new Set(tokens.flatMap(({ principal }) => allPolicies(principal)));
     for (const { policy, pattern } of byName.get(name) ?? []) {
-      // A rule for `a/b` also decides a list of `a/b/`.
+      // A rule for `a/b` also applies to a list request for `a/b/`.
       for (const shape of [pattern, withSlash(pattern)]) {
         for (const { policy: other, pattern: its } of index.near(shape)) {
           if (other === policy || !beside.has(other.name) || other.namespace !== policy.namespace) continue;
@@ -67,7 +67,7 @@ function overlappingPairs(policies: readonly ParsedPolicy[], principals: readonl
   return [...pairs.values()];
 }
 
-/** Policies that roles, entities and groups name, and that they cannot get. */
+/** Finds roles, entities and groups that refer to a missing policy, or to the policy `root`. */
 export function namingFindings({ prefix, contents }: Scope): readonly Finding[] {
   const { auths, entities, groups, unreadable } = contents;
   const by = (place: string, names: readonly string[]) => names.map((name) => ({ name, place }));
@@ -97,7 +97,7 @@ export function namingFindings({ prefix, contents }: Scope): readonly Finding[] 
   });
 }
 
-/** Versions from which Vault refuses a wildcard in the value of a template, by minor version. Later minor versions all do. */
+/** For each minor version of Vault, the first patch that refuses a wildcard in the value of a template. All versions from 2.1 refuse it. */
 const firstToRefuse: Readonly<Record<string, number>> = { '1.19': 17, '1.20': 11, '1.21': 6, '2.0': 1 };
 
 export function refusesWildcards(version: string): boolean {

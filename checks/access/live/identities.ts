@@ -26,12 +26,12 @@ export class Groups {
     return (this.byMember.get(id) ?? []).map(({ group }) => group);
   }
 
-  /** The external groups for a group of an identity provider. */
+  /** The external groups whose alias is this group of an identity provider. */
   withAlias(accessor: string, name: string): readonly Group[] {
     return this.byAlias.get(`${accessor} ${name.toLowerCase()}`) ?? [];
   }
 
-  /** These groups, and all that contain them. */
+  /** These groups, followed by all groups that contain them, directly or through nesting. */
   withParents(groups: readonly Group[]): readonly Group[] {
     const all = new Set(groups);
     for (const { id } of all) for (const parent of this.containing(id)) all.add(parent);
@@ -39,17 +39,17 @@ export class Groups {
   }
 }
 
-/** What is known about the identity of a token. */
+/** The identity of a token, as far as it is known before the login. It provides the values of policy templates. */
 export interface Who {
   readonly method: Method;
-  /** `new` is an entity that the first login creates. `any` is that of whoever creates the token. */
+  /** The token's entity. `new`: the first login creates it. `any`: the token inherits the entity of its creator. `none`: it has no entity. */
   readonly entity: LiveEntity | 'new' | 'any' | 'none';
   readonly groups: readonly Group[];
-  /** What the role says about the alias at its method. */
+  /** Fields of the entity alias that follow from the role's settings. */
   readonly alias: AliasFields;
 }
 
-/** The value of a template. It is empty if Vault has none, and undefined if it is only known at the login. */
+/** Returns the value of a template such as `identity.entity.name`. It is empty if Vault has none, and undefined if it is only known at the login. */
 export function valueFor(directive: string, who: Who): string | undefined {
   const { entity, groups } = who;
   if (entity === 'any') return undefined;

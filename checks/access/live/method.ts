@@ -7,7 +7,7 @@ import { fromParts, hasDirectory, isUser, keyAt, type Role, rolesOf } from './ro
 /** Fields of an alias as templates name them, such as `name` or `metadata.role`. */
 export type AliasFields = Readonly<Record<string, string>>;
 
-/** An auth method: which of its roles an alias or an external group belongs to. */
+/** An auth method. It finds the roles with which an entity alias, or a member of an external group, can log in. */
 export class Method {
   readonly roles: readonly Role[];
   private readonly isPartlyRead: boolean;
@@ -27,10 +27,10 @@ export class Method {
   }
 
   /**
-   * The roles that an alias can log in with, as far as Vault has the facts: the role of its last login, and those that accept it for
-   * certain. Other roles depend on claims that only the identity provider has.
+   * Returns the role of the alias's last login, and the roles whose conditions the alias is known to meet. Other roles depend on claims
+   * that only the identity provider has.
    *
-   * @param groups Its groups at the identity provider, as far as external groups show them.
+   * @param groups Names of its groups at the identity provider. Only those with an external group in Vault are known.
    */
   rolesFor(alias: LiveAlias, groups: readonly string[]): readonly Role[] {
     return this.orAny(this.knownRolesFor(alias, groups));
@@ -47,7 +47,7 @@ export class Method {
     const { role, role_name: roleName, cert_name: certificate } = alias.metadata;
     const last = this.named(role ?? roleName ?? certificate ?? '');
     if (type === 'approle' && roleName) return last;
-    // Roles that take the alias from another claim give this person another alias.
+    // A role with another `user_claim` would create a different alias for the same person, so it is skipped.
     const candidates = this.roles.length === 1 ? this.roles : [...new Set([...last, ...this.candidates(alias)])];
     const found = candidates
       .filter(({ data }) => last.every((one) => one.data['user_claim'] === data['user_claim']))
@@ -67,7 +67,7 @@ export class Method {
     return this.orAny(this.roles.filter(reportsGroups));
   }
 
-  /** What a role says about the aliases of its logins. A role for several service accounts has an item for each. */
+  /** Returns the alias fields that follow from a role's settings. A role for several service accounts has one item for each. */
   fieldsOf(role: Role): readonly AliasFields[] {
     const { name, data } = role;
     const custom = Object.entries((hasDirectory(this.auth) ? this.auth.config : data)?.['alias_metadata'] ?? {});
@@ -88,7 +88,7 @@ export class Method {
     );
   }
 
-  /** Whether all logins by a role have this alias. */
+  /** Whether every login with this role gets this alias, and so the same entity. */
   isOnlyAlias(role: Role, { name, metadata }: LiveAlias): boolean {
     if (this.auth.type === 'approle') return metadata['role_name'] !== undefined;
     return this.fieldsOf(role)[0]?.['name']?.toLowerCase() === name.toLowerCase();
@@ -107,7 +107,7 @@ export class Method {
   }
 }
 
-/** Stands for a role that is only known at the login. */
+/** Placeholder for an entity's role when Vault's stored data does not show which role it uses. */
 const anyRole: Role = {
   path: '',
   name: '',

@@ -5,9 +5,9 @@ import { parseWith } from '../../../constructs/vault/acl/parse';
 import { directivesIn } from '../../../constructs/vault/acl/templates';
 import { namespacesIn, type Unreadable, type VaultContents } from './contents';
 
-/** A namespace of a report. */
+/** One namespace of the report, with its contents. */
 export interface Scope {
-  /** Its path below the namespace that was read. It is put before its paths and the names of its policies. */
+  /** Its path relative to the top namespace of the report. The report puts it before the paths and policy names of this namespace. */
   readonly prefix: string;
   readonly contents: VaultContents;
 }
@@ -16,29 +16,29 @@ export function scopesOf(top: VaultContents): readonly Scope[] {
   return namespacesIn(top).map((contents) => ({ prefix: contents.namespace.slice(top.namespace.length), contents }));
 }
 
-/** A list of Vault's API, which can also be a text with commas. */
+/** Parses a list field of Vault's API, which is an array or a comma-separated string. */
 export function listIn(value: unknown): readonly string[] {
   const items = typeof value === 'string' ? value.split(',') : Array.isArray(value) ? value : [];
   return items.map((item) => String(item).trim()).filter(Boolean);
 }
 
-/** Names of policies as Vault looks them up. */
+/** Parses a list of policy names. They are returned in lower case, because Vault ignores their case. */
 export function policyNames(value: unknown): readonly string[] {
   return listIn(value).map((name) => name.toLowerCase());
 }
 
 export interface ParsedPolicy extends Policy {
   readonly namespace: string;
-  /** Directives of its templates. */
+  /** The expressions inside its `{{…}}` templates, such as `identity.entity.name`. */
   readonly directives: readonly string[];
-  /** Whether it has other templates than those with which every entity reads itself. */
+  /** Whether its templates give each entity different access. The rules of `default` that let an entity read its own record do not count. */
   readonly isPersonal: boolean;
 }
 
 /** The policies of all namespaces. */
 export class ParsedPolicies {
   readonly byName = new Map<string, ParsedPolicy>();
-  /** Parts of texts that Vault ignores. */
+  /** Findings about parts of a policy's text that Vault ignores. */
   readonly ignored: FindingOf<string>[] = [];
   readonly unreadable: Unreadable[] = [];
 
@@ -56,7 +56,7 @@ export class ParsedPolicies {
     }
   }
 
-  /** Leaves out those that do not exist, as Vault does. */
+  /** Returns the policies with these names. It skips unknown names, as Vault does. */
   named(names: readonly string[]): readonly ParsedPolicy[] {
     return names.flatMap((name) => this.byName.get(name) ?? []);
   }
@@ -76,7 +76,7 @@ export class ParsedPolicies {
   }
 }
 
-/** Vault 2 creates this policy for its registry of agents, and no login has it. */
+/** Whether this is `default-ceiling`. Vault 2 creates that policy for its agent registry, and no login has it. */
 export function isCeiling({ name, namespace = '' }: Policy): boolean {
   return name === `${namespace}default-ceiling`;
 }

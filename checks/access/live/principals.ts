@@ -6,17 +6,20 @@ import { valueFor } from './identities';
 import { isCeiling, type ParsedPolicies } from './policies';
 import { allPolicies, type Token } from './tokens';
 
-/** Tokens with the same policies, and the same values for their templates. */
+/** A set of tokens with the same access: they have the same policies, and the same values for their templates. */
 export interface LivePrincipal extends Pick<Login, 'policies' | 'defaultPolicy'> {
   readonly name: string;
   readonly logins: readonly Login[];
-  /** By directive. Those that are only known at the login are missing. */
+  /** Values of the templates, by expression. A value that is only known at the login is missing. */
   readonly values: ReadonlyMap<string, string>;
 }
 
 type Unnamed = Omit<LivePrincipal, 'name'>;
 
-/** Sorted by name. `default` stands for tokens without other policies. `root`, and each policy that no login has, are principals too. */
+/**
+ * Groups tokens into principals, sorted by name. The principal `default` stands for tokens without other policies. There is also a
+ * principal for `root`, and one for each policy that no login has.
+ */
 export function principalsOf(tokens: readonly Token[], policies: ParsedPolicies): readonly LivePrincipal[] {
   const found = new Map<string, Unnamed & { readonly logins: Login[] }>();
   const add = (kind: Pick<Login, 'policies' | 'defaultPolicy' | 'entity' | 'group'>, values: Unnamed['values']) => {
@@ -43,7 +46,7 @@ export function principalsOf(tokens: readonly Token[], policies: ParsedPolicies)
   return withNames([...found.values()]).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Adds to a name only what tells it from the others. The first principal is `default`, and keeps its name. */
+/** Gives each principal a unique name, by adding details to equal names until they differ. The first principal is `default`, and keeps its name. */
 function withNames(all: readonly Unnamed[]): LivePrincipal[] {
   const additions: readonly ((one: Unnamed, index: number) => string)[] = [
     ({ defaultPolicy }) => (defaultPolicy ? '' : ' without default'),
@@ -85,7 +88,7 @@ export function aclOf(principal: LivePrincipal, policies: ParsedPolicies, refuse
       hasAll &&= value !== '' && !(refusesWildcards && /[*+]/.test(value));
       return value;
     });
-    // Vault ignores a stanza for which it has no value.
+    // Vault ignores a rule if one of its templates has no value.
     return hasAll ? [{ ...rule, path: rule.path.startsWith('{{') ? path.replace(/^\//, '') : path }] : [];
   };
   return new Acl(

@@ -3,22 +3,23 @@ import { accountArguments } from '../method-logins';
 import type { Data, LiveAuth, LiveRole } from './contents';
 import { listIn, policyNames, type Scope } from './policies';
 
-/** A way to log in at an auth method, before the entity adds anything. */
+/** A way to log in at an auth method. Its policies do not include those of the entity and its identity groups. */
 export interface Role {
-  /** Path below the mount, such as `role/web`. Empty if it stands for everyone whom the method accepts. */
+  /** Path below the mount, such as `role/web`. Empty for a login that needs no role or user entry, as at LDAP. */
   readonly path: string;
   readonly name: string;
   readonly data: Data;
+  /** Conditions for a login, for example `audience vault`. */
   readonly bound: readonly string[];
-  /** Without their namespace. `default` is among them if tokens get it. */
+  /** Policy names, without their namespace. They include `default` if tokens get it. */
   readonly policies: readonly string[];
-  /** Groups of the identity provider that every such login is in. */
+  /** Groups of the identity provider that every login with this role belongs to. */
   readonly groups: readonly string[];
   /** The configuration, user and groups that `policies` come from, by path below the mount. @default - all come from the role itself */
   readonly parts?: readonly Pick<Role, 'path' | 'policies'>[];
 }
 
-/** Methods whose logins get the policies of the configuration, of the user, and of all groups of the user. */
+/** Whether the method has users and groups instead of roles. A login gets the policies of the configuration, the user and the user's groups. */
 export const hasDirectory = ({ type }: LiveAuth): boolean => /^(ldap|okta|kerberos|github|radius)$/.test(type);
 
 export const isUser = ({ path }: Role): boolean => /^(map\/)?users\//.test(path);
@@ -29,7 +30,7 @@ export function rolesOf(auth: LiveAuth, scope: Scope): readonly Role[] {
   return auth.roles.map((role) => roleOf(role, withDefault(policiesOf(role.data), role.data)));
 }
 
-/** The policies that a role names. `policies` is deprecated, and `value` is GitHub's. */
+/** Returns the policy names of a role. The field `policies` is deprecated, and the GitHub method uses the field `value`. */
 export function policiesOf(data: Data): readonly string[] {
   const lists = ['token_policies', 'policies', 'value', 'allowed_policies'].map((field) => policyNames(data[field]));
   return lists.find((names) => names.length > 0) ?? [];
@@ -60,7 +61,7 @@ function directoryRoles(auth: LiveAuth): readonly Role[] {
   const isGroup = ({ folder }: LiveRole) => /groups|teams/.test(folder);
   const partOf = ({ folder, name, data }: LiveRole) => ({ path: `${folder}/${name}`, policies: policiesOf(data) });
   const groups = new Map(roles.filter(isGroup).map((group) => [keyAt(auth, group.name), partOf(group)]));
-  // At GitHub, the team and the user `default` stand for everyone.
+  // The GitHub method gives every login the policies of the team and the user named `default`.
   const ofAll = roles.filter(({ name }) => type === 'github' && name === 'default');
   const common = [{ path: '', policies: withDefault(policiesOf(config), config) }, ...ofAll.map(partOf)];
   const accounts = accountArguments.filter((name) => config[name]).map((name) => `${name} ${config[name]}`);
@@ -79,14 +80,16 @@ export function fromParts(parts: NonNullable<Role['parts']>): Pick<Role, 'polici
   return { parts, policies: parts.flatMap(({ policies }) => policies) };
 }
 
-/** The form in which a method compares the names of users and groups. */
+/** Normalizes the name of a user or group as the method does: to lower case, unless `case_sensitive_names` is set. */
 export function keyAt({ config }: LiveAuth, name: string): string {
   return config?.['case_sensitive_names'] === true ? name : name.toLowerCase();
 }
 
 /**
- * A token role gives all its allowed policies, or those that the caller asks for. One policy alone can allow more than all together, so
- * each is listed too. A role that only disallows policies allows all others. One without any list passes on the policies of the caller.
+ * Returns the kinds of token that a token role can create. A token gets all allowed policies, or only those that the caller requests.
+ * Each policy is also listed alone, because the caller can leave out another policy that has a `deny`.
+ *
+ * A role that only disallows policies allows all others. A role without either list passes on the caller's policies, and is not listed.
  */
 function tokenRoles(role: LiveRole, { contents }: Scope): readonly Role[] {
   const [allowed = [], allowedGlobs = [], refused = [], refusedGlobs = []] = ['allowed', 'disallowed'].flatMap((kind) =>
@@ -109,7 +112,7 @@ function tokenRoles(role: LiveRole, { contents }: Scope): readonly Role[] {
   ];
 }
 
-/** `*` matches any text. */
+/** Whether a text matches a glob, in which `*` matches any characters. */
 export function matchesGlob(glob: string, text: string): boolean {
   const [first = '', ...others] = glob.split('*');
   const last = others.pop();

@@ -7,7 +7,7 @@ import { GroupOrigins } from './origins';
 import { listIn, type ParsedPolicies, policyNames, type Scope } from './policies';
 import { fromParts, type Role } from './roles';
 
-/** A kind of token that a login can give. */
+/** A kind of token: the login that creates it, and its identity. */
 export interface Token {
   readonly login: Login;
   readonly who: Who;
@@ -44,7 +44,7 @@ export function tokensOf(scopes: readonly Scope[], policies: ParsedPolicies, wit
       ? method.fieldsOf(role).map((alias) => tokenOf(method, role, { entity: entityBy(method, role), alias }, direct))
       : [];
 
-  /** Roles whose only entity is listed in their place, or is disabled. */
+  /** Paths of roles that have exactly one entity. The report lists that entity instead of the role, or neither if the entity is disabled. */
   const taken = new Set<string>();
   const ofAlias = (entity: LiveEntity, alias: LiveAlias): readonly Token[] => {
     const method = byAccessor.get(alias.accessor);
@@ -52,7 +52,7 @@ export function tokensOf(scopes: readonly Scope[], policies: ParsedPolicies, wit
     const direct = groups.containing(entity.id);
     const reported = direct.flatMap((group) => (group.alias?.accessor === alias.accessor ? group.alias.name : []));
     return method.rolesFor(alias, reported).flatMap((role) => {
-      // The stored alias tells which service account it is.
+      // A role can bind several service accounts, so these fields come from the stored alias instead.
       const fields = Object.entries(method.fieldsOf(role)[0] ?? {}).filter(([key]) => !key.includes('service_account'));
       const token = tokenOf(method, role, { entity, alias: Object.fromEntries(fields) }, direct);
       const differs = reported.length > 0 || [entity, ...token.who.groups].some((one) => one.policies.length > 0);
@@ -120,7 +120,7 @@ function loginOf(method: Method, { path, data, bound }: Role, policies: readonly
   };
 }
 
-/** Vault refuses a login that would get one of these policies. Only a root token can create another. */
+/** Vault refuses a login that would get the policy `response-wrapping` or `root`. Only a token role can give `root`, to a root caller. */
 function canLogIn({ auth }: Method, { policies }: Role): boolean {
   return !policies.includes('response-wrapping') && (auth.type === 'token' || !policies.includes('root'));
 }
@@ -131,7 +131,7 @@ function entityBy({ auth }: Method, { data }: Role): Who['entity'] {
   return listIn(data['allowed_entity_aliases']).length > 0 ? 'new' : 'none';
 }
 
-/** Adds the alias to a name that Vault made up. */
+/** Returns the name of an entity for the report. A generated name such as `entity_1a2b3c4d` is followed by the alias. */
 function labelOf({ name, aliases }: LiveEntity, { auth, scope }: Method): string {
   if (!/^entity_[0-9a-f]{8}/.test(name)) return scope.prefix + name;
   const { name: alias, metadata } = aliases.find(({ accessor }) => accessor === auth.accessor)!;
