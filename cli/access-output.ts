@@ -42,7 +42,10 @@ export function leftOut({ length }: readonly unknown[], limit = listLimit): read
 }
 
 /** @param details Lines to print below each reader, in the order of `readers`. */
-export function readerLines({ readers, others }: Readers, details: readonly (readonly string[])[] = []): readonly string[] {
+export function readerLines(
+  { readers, others }: Readers,
+  details: readonly (readonly string[])[] = [],
+): readonly string[] {
   const indented = (lines: readonly string[], indent = '  ') => lines.map((line) => indent + printable(line));
   const detailed = readers.flatMap((line, index) => [...indented([line]), ...indented(details[index] ?? [], '    ')]);
   return [...detailed, ...(others.length > 0 ? ['Could get access:', ...indented(others)] : [])];

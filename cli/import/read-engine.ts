@@ -79,7 +79,10 @@ export async function readEngine(
 
 /** Returns the rules that `readEngine` needs. If the mount at `path` is not known, it returns the rules for every type. */
 export function engineRules(path: string, mount: LiveMount | undefined, withSecrets: boolean): readonly PolicyRule[] {
-  const rule = (below: string, ...capabilities: PolicyRule['capabilities']) => ({ path: `${path}/${below}`, capabilities });
+  const rule = (below: string, ...capabilities: PolicyRule['capabilities']) => ({
+    path: `${path}/${below}`,
+    capabilities,
+  });
   return (mount ? [kindOf(mount)] : [...kinds.values()]).flatMap(({ config, hasSecrets, items, others = {} }) => [
     ...Object.keys(others).map((folder) => rule(folder, 'list')),
     ...(config ? [rule(config, 'read')] : []),

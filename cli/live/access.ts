@@ -114,7 +114,9 @@ function showReaders(given: string, report: AccessReport, json?: boolean): void 
     return;
   }
   const isMounted = mountOf(`${path}/`, new Set(mounts.map((mount) => mount.path))) !== undefined;
-  const origins = readingUsersOf(path, report).map(({ principal, access }) => originLines(principal.logins, access.policies));
+  const origins = readingUsersOf(path, report).map(({ principal, access }) =>
+    originLines(principal.logins, access.policies),
+  );
   const lines = [
     colour.bold(`${printable(path)} in ${environment}`),
     ...(isMounted || !live.complete ? [] : [colour.yellow('Nothing is mounted at this path. Check its spelling.')]),

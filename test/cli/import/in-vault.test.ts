@@ -109,7 +109,10 @@ withVault('a weak token gets a policy that reads as much as root does, but no va
   neededPolicy = await printedPolicy(reading('sys/mounts', 'sys/auth'), 'auth/approle/role/, auth/aws-eu/role/');
   expect(neededPolicy).not.toMatch(/"(legacy|auth\/\+)\//);
   // This token cannot find out the types of the mounts.
-  const general = await printedPolicy(reading('cubbyhole/*'), 'identity/entity/id/, identity/group/id/, sys/auth and 2 more');
+  const general = await printedPolicy(
+    reading('cubbyhole/*'),
+    'identity/entity/id/, identity/group/id/, sys/auth and 2 more',
+  );
   expect(general).toContain('KV version 1');
   for (const policy of [neededPolicy, general]) {
     const token = await tokenWith(vault.root, 'printed', policy);

@@ -55,6 +55,8 @@ test('a group of a child namespace has its prefix', () => {
   const auths = [auth('oidc', { 'role/all': { groups_claim: 'groups' } })];
   const groups = [group('staff', { alias: alias('oidc', 'Staff') })];
   expect(lines(contents({}, { auths, groups, children: [child] }), 'shop/kv/db')).toEqual({
-    'group staff': ['gets shop/app from group "shop/guests", which contains its external group "staff" ("Staff" at auth/oidc)'],
+    'group staff': [
+      'gets shop/app from group "shop/guests", which contains its external group "staff" ("Staff" at auth/oidc)',
+    ],
   });
 });
