@@ -8,14 +8,14 @@ import { writesEngines } from './writes-engines';
 const EVERYTHING = ['create', 'read', 'update', 'delete', 'list', 'sudo'] as const;
 
 /**
- * Repairs Vault when the pipeline cannot. A login lasts minutes, and each use of this policy in the audit log raises an alert.
+ * Repairs Vault when the pipeline cannot. A login lasts minutes. Each use of this policy is in the audit log, but raises no alert.
  *
  * It can plan and apply every stack, and delete what CI cannot: mounts, auth methods, audit devices, secrets, keys, issuers and database
  * connections.
  *
  * It can start the generation of a root token, which since Vault 2.0 requires a token. The holders of recovery shares must complete it.
  *
- * The policy has no access to secrets. It could give itself access, because it can write policies. Hence the alert.
+ * The policy has no access to secrets. It could give itself access, because it can write policies.
  */
 export function breakGlass(scope: Construct, folders: MountFolders): Principal {
   const principal = principalWith(
