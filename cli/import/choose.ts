@@ -1,10 +1,12 @@
 // Decides which objects of a Vault belong to the chosen mounts, and declares them.
+
 import type { Data, LiveAuth, LivePolicy, VaultContents } from '../../checks/access/live/contents';
 import { UserError } from '../../constructs/user-error';
 import { Adoption } from './adoption';
 import { AuthMethods } from './auth-methods';
 import { declareKv } from './kv';
 import { declareMount, declareTransit } from './mounts';
+import { isForImport } from './needed-policy';
 import { documentOf } from './policy-text';
 import { type DeclaredPrincipal, declarePrincipal } from './principals';
 import type { LiveEngine } from './read-engine';
@@ -38,7 +40,7 @@ export function adoptionOf(
     auths.flatMap(({ config = {}, roles }) => [config, ...roles.map(({ data }) => data)].flatMap(policiesIn)),
   );
   const policies = vault.policies.filter(
-    (one) => one.name !== 'default' && (given.has(one.name) || names(one, mounts)),
+    (one) => one.name !== 'default' && (given.has(one.name) || (names(one, mounts) && !isForImport(one.text))),
   );
   const principals = new Map<string, DeclaredPrincipal>();
   for (const policy of policies) {

@@ -7,6 +7,11 @@ import { authRules, commonRules } from '../live/least-policy';
 import { printable } from '../output';
 import { engineRules } from './read-engine';
 
+const heading = 'For strongroom import of';
+
+/** Whether a policy was printed by {@link refuseWeakToken}. It names the chosen mounts, but does not belong to the tenant. */
+export const isForImport = (text: string): boolean => text.startsWith(`# ${heading} `);
+
 /**
  * Stops the import if Vault denied a request, because the tenant could lack objects. It first prints the policy that the token needs.
  * That is the only text on standard output, so it can be redirected into a file.
@@ -40,7 +45,7 @@ function neededPolicy(vault: VaultContents, paths: readonly string[], withSecret
   ];
   for (const rule of rules) policy.add(rule);
   const comments = [
-    `For strongroom import of ${printable(paths.join(', '))}. It allows no write.`,
+    `${heading} ${printable(paths.join(', '))}. It allows no write.`,
     ...(isUnread('sys/mounts') && engines.length > 0
       ? [
           'The token cannot read sys/mounts, so each engine has the rules for every type.',
