@@ -64,6 +64,7 @@ export function outcomeOf(
   { organization }: Project,
   synthesis: Synthesis,
   { findings, waived }: CheckResult,
+  now: Date,
 ): Outcome {
   const { name, account, region, cluster } = environment;
   const examples = placeholdersIn(environment, organization).length;
@@ -71,7 +72,7 @@ export function outcomeOf(
   const names = new Set(own.map((stack) => stack.name));
   const ownFindings = findings.filter(({ stack }) => names.has(stack));
   const ownWaived = waived.filter(({ finding }) => names.has(finding.stack));
-  const support = supportWarning(cluster.kubernetesVersion, new Date());
+  const support = supportWarning(cluster.kubernetesVersion, now);
   const ofConstructs = synthesis.warnings.filter(({ stack }) => names.has(stack));
   const report: EnvironmentReport = {
     name,

@@ -29,7 +29,7 @@ export function synth({ env, details = env !== undefined, json }: SynthOptions):
     synthesis.write();
   } else process.exitCode = 2;
 
-  const outcomes = wanted.map((environment) => outcomeOf(environment, project, synthesis, result));
+  const outcomes = wanted.map((environment) => outcomeOf(environment, project, synthesis, result, new Date()));
   const reports = outcomes.map(({ report }) => report);
   if (json) {
     console.log(JSON.stringify(reports, null, 2));

@@ -10,7 +10,9 @@ const synthesis = synthesizeShop((shop, { cluster }) => {
   new IamRole(shop, 'role', { name: `${cluster}-shop`, assumeRolePolicy: '{}' });
   for (const id of ['a', 'b', 'c']) new SqsQueue(shop, id);
 });
-const outcome = outcomeOf(synthesis.environments[0]!, example, synthesis, checkStacks(synthesis.stacks, example));
+const outcomeOn = (day: string) =>
+  outcomeOf(synthesis.environments[0]!, example, synthesis, checkStacks(synthesis.stacks, example), new Date(day));
+const outcome = outcomeOn('2026-01-01');
 const waiver = { rule: 'CKV_AWS_27', at: '*', reason: 'Empty queues.', owner: 'shop', expires: '2099-01-31' };
 const [summary, details] = [summaryLines, detailLines].map((lines) => lines([outcome], [waiver]).join('\n'));
 
@@ -28,6 +30,13 @@ test('the summary shows the first warnings, and the details and the JSON have al
   expect(summary).toMatch(/^Warning in qa: tenant-shop\/shop\/b: The roles of CI.*^And 1 more warning\.$/ms);
   expect(details).toContain('qa-tenant-shop/shop/c: The roles of CI');
   expect(outcome.report.warnings.filter((warning) => warning.includes('aws_sqs_queue'))).toHaveLength(3);
+});
+
+test('the summary warns when the support of the Kubernetes version ends soon', () => {
+  expect(summary).not.toContain('AWS supports Kubernetes');
+  expect(summaryLines([outcomeOn('2027-03-01')], []).join('\n')).toContain(
+    'Warning in qa: AWS supports Kubernetes 1.35',
+  );
 });
 
 test("only the project's waivers have a date", () => {
