@@ -57,8 +57,7 @@ export interface Readers {
   readonly others: readonly string[];
 }
 
-export function readersOf(path: string, report: AccessReport): Readers {
-  const readers = readingUsersOf(path, report);
+export function readersOf(path: string, report: AccessReport, readers = readingUsersOf(path, report)): Readers {
   const { environment, iamRoles, copies, live } = report;
   return {
     readers: readers.map(({ principal: { name, logins }, access }) => {

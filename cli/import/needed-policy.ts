@@ -1,5 +1,5 @@
 import { authMethods } from '../../checks/access/live/auth-methods';
-import type { VaultContents } from '../../checks/access/live/contents';
+import { denial, type VaultContents } from '../../checks/access/live/contents';
 import { UserError } from '../../constructs/user-error';
 import { PolicyDocument } from '../../constructs/vault/acl/policy-document';
 import type { PolicyRule } from '../../constructs/vault/acl/rule';
@@ -20,7 +20,7 @@ export const isForImport = (text: string): boolean => text.startsWith(`# ${headi
  * @throws UserError that names the denied paths.
  */
 export function refuseWeakToken(vault: VaultContents, paths: readonly string[], withSecrets: boolean): void {
-  const denied = vault.unreadable.filter(({ reason }) => reason === 'permission denied').map(({ path }) => path);
+  const denied = vault.unreadable.filter(({ reason }) => reason === denial).map(({ path }) => path);
   if (denied.length === 0) return;
   console.log(neededPolicy(vault, paths, withSecrets));
   const named = `${denied.slice(0, 3).join(', ')}${denied.length > 3 ? ` and ${denied.length - 3} more` : ''}`;

@@ -1,4 +1,4 @@
-import type { LiveMount, VaultContents } from '../../checks/access/live/contents';
+import { denial, type LiveMount, type VaultContents } from '../../checks/access/live/contents';
 import { shown } from '../../constructs/explain';
 import { suggestion } from '../../constructs/suggestion';
 import { UserError } from '../../constructs/user-error';
@@ -34,7 +34,7 @@ export async function readChosen(
 ): Promise<{ readonly vault: VaultContents; readonly chosen: Chosen }> {
   const vault = await readVault({ ...live, hasNamespaces: false }, onProgress);
   const tables = vault.unreadable.filter(({ path }) => /^sys\/(mounts|auth|policies\/acl\/)$/.test(path));
-  const failed = tables.find(({ reason }) => reason !== 'permission denied');
+  const failed = tables.find(({ reason }) => reason !== denial);
   if (failed) throw new UserError(`Cannot read ${failed.path} of ${live.vault.address}: ${printable(failed.reason)}`);
   const isListed = (mount: string) =>
     !tables.some(({ path }) => path === (mount.startsWith('auth/') ? 'sys/auth' : 'sys/mounts'));

@@ -1,3 +1,4 @@
+import { denial } from '../../checks/access/live/contents';
 import { type LiveFacts, outOfSight, unreadableLines } from '../../checks/access/live/facts';
 import { originLines } from '../../checks/access/live/origins';
 import { liveReport } from '../../checks/access/live/report';
@@ -86,7 +87,7 @@ function hints({ differences }: LiveFacts): readonly string[] {
 
 function verdict(live: LiveFacts): readonly string[] {
   if (live.complete) return [outOfSight(live)];
-  const isRefused = live.unreadable.some(({ reason }) => reason === 'permission denied');
+  const isRefused = live.unreadable.some(({ reason }) => reason === denial);
   return [
     ...section('This answer is not complete. Could not read:', unreadableLines(live).map(item)),
     ...(isRefused ? ['The policy that it needs: npx strongroom access --live --policy'] : []),
@@ -98,7 +99,8 @@ function showReaders(given: string, report: AccessReport, json?: boolean): void 
   const { environment, mounts } = report;
   const live = report.live!;
   const path = Reaches.in(report).pathOf(given)!;
-  const found = readersOf(path, report);
+  const readers = readingUsersOf(path, report);
+  const found = readersOf(path, report, readers);
   if (json) {
     const users = usersOf(path, report).map(({ principal: { name, logins }, access: { reaches: _, ...rule } }) => ({
       principal: name,
@@ -114,9 +116,7 @@ function showReaders(given: string, report: AccessReport, json?: boolean): void 
     return;
   }
   const isMounted = mountOf(`${path}/`, new Set(mounts.map((mount) => mount.path))) !== undefined;
-  const origins = readingUsersOf(path, report).map(({ principal, access }) =>
-    originLines(principal.logins, access.policies),
-  );
+  const origins = readers.map(({ principal, access }) => originLines(principal.logins, access.policies));
   const lines = [
     colour.bold(`${printable(path)} in ${environment}`),
     ...(isMounted || !live.complete ? [] : [colour.yellow('Nothing is mounted at this path. Check its spelling.')]),

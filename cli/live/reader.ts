@@ -1,4 +1,4 @@
-import type { Data, Unreadable } from '../../checks/access/live/contents';
+import { type Data, denial, type Unreadable } from '../../checks/access/live/contents';
 import { UserError } from '../../constructs/user-error';
 import { manyConnections } from '../clients/http';
 import { encodedPath, type VaultClient } from '../clients/vault';
@@ -38,7 +38,7 @@ export class Reader {
       throw new UserError(`Vault at ${vault.address} refuses the token: it is invalid or expired. Log in again.`);
     }
     if (status === 503) throw new UserError(`Vault at ${vault.address} is not available: ${errors || status}`);
-    this.unreadable.push({ path, reason: status === 403 ? 'permission denied' : `status ${status} ${errors}`.trim() });
+    this.unreadable.push({ path, reason: status === 403 ? denial : `status ${status} ${errors}`.trim() });
     return undefined;
   }
 

@@ -87,6 +87,9 @@ export interface LiveGroup extends Member {
   readonly groupIds: readonly string[];
 }
 
+/** The reason of an {@link Unreadable} path that the token's policies do not allow. */
+export const denial = 'permission denied';
+
 export interface Unreadable {
   /** API path, without the namespace. The path of a list request ends in a slash. */
   readonly path: string;

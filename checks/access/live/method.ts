@@ -26,6 +26,11 @@ export class Method {
     this.general = this.roles.filter(({ path }) => path === '');
   }
 
+  /** Returns the API path of the method, or of something below it, with the namespace. */
+  pathOf(below = ''): string {
+    return `${this.scope.prefix}auth/${this.auth.path}${below && `/${below}`}`;
+  }
+
   /**
    * Returns the role of the alias's last login, and the roles whose conditions the alias is known to meet. Other roles depend on claims
    * that only the identity provider has.

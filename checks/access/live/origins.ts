@@ -21,7 +21,7 @@ export class GroupOrigins {
 
   private find(group: Group) {
     const method = this.methods.get(group.alias?.accessor ?? '');
-    const alias = method && { name: group.alias!.name, at: `${method.scope.prefix}auth/${method.auth.path}` };
+    const alias = method && { name: group.alias!.name, at: method.pathOf() };
     const all = this.groups.withParents([group]);
     const parents = all.slice(1).map((one) => ({ one, above: this.groups.withParents([one]).slice(1) }));
     return all.flatMap((holder) => {

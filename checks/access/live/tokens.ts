@@ -100,19 +100,15 @@ function ownOrigins(method: Method, role: Role, entity: Who['entity']): readonly
     [...new Set(named(holder, scope))].map((policy) => ({ policy, kind, name }));
   const parts = [...groupBy(role.parts ?? [role], ({ path }) => path)];
   return [
-    ...parts.flatMap(([path, same]) => from(fromParts(same), 'auth', pathAt(method, path))),
+    ...parts.flatMap(([path, same]) => from(fromParts(same), 'auth', method.pathOf(path))),
     ...(typeof entity === 'string' ? [] : from(entity, 'entity', scope.prefix + entity.name)),
   ];
-}
-
-function pathAt({ auth, scope }: Method, below: string): string {
-  return `${scope.prefix}auth/${auth.path}${below && `/${below}`}`;
 }
 
 function loginOf(method: Method, { path, data, bound }: Role, policies: readonly string[]): Login {
   const { auth } = method;
   return {
-    at: pathAt(method, path),
+    at: method.pathOf(path),
     method: /^(jwt|oidc)$/.test(auth.type) ? String(data['role_type'] ?? auth.type) : auth.type,
     bound,
     policies: [...new Set(policies)].filter((name) => name !== 'default').sort(),
