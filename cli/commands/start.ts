@@ -53,7 +53,7 @@ function addEnvironmentCommands(program: Command): void {
       'name of the new environment, such as qa or acme-prod: 2 to 12 lower-case letters, digits and hyphens. It cannot begin with the name of another one and a hyphen',
     )
     .option('--account <id>', 'AWS account ID')
-    .option('--region <region>', 'AWS region (default: that of the first environment that is not disposable)')
+    .option('--region <region>', 'AWS region (default: the region of the first environment that is not disposable)')
     .option(
       '--cidr <range>',
       'private address range of the VPC, /16 to /20 (default: the first /16 in 10.0.0.0/8 that no environment uses)',

@@ -107,7 +107,7 @@ export const fields = z.strictObject({
   /** Issuers of the tokens of CI jobs. @default - those of the organization */
   issuers: issuers.prefault({}),
   /**
-   * Logins of people and pipelines to Vault. If you set this field, write `oidc: {}` and `github: {}` to keep those of the organization.
+   * Logins of people and pipelines to Vault. If you set this field, write `oidc: {}` and `github: {}` to keep the organization's logins.
    *
    * @default - `oidc` and `github`, if the organization has them. With `existing.vault`, only `github`
    */

@@ -6,7 +6,7 @@ import { distinct, rangeOf } from './formats';
 
 export const network = z.strictObject({
   /**
-   * Private range of the VPC, /16 to /20, such as `10.16.0.0/16`. It cannot overlap that of another environment.
+   * Private range of the VPC, /16 to /20, such as `10.16.0.0/16`. It cannot overlap another environment's range.
    *
    * @default - **required** without `existing.network`
    */

@@ -64,7 +64,7 @@ export const organizationSchema = z.strictObject({
    * @default - none: each environment with monitoring needs `monitoring.alertsPage`
    */
   alertsPage: url.optional(),
-  /** Issuers of the tokens of CI jobs. Set them for GitHub Enterprise or your own GitLab. @default - those of its fields */
+  /** Issuers of the tokens of CI jobs. Set them for GitHub Enterprise or your own GitLab. @default - the defaults of its fields */
   issuers: z
     .strictObject({
       /** URL in the claim `iss` of GitHub Actions. @default 'https://token.actions.githubusercontent.com' */

@@ -30,7 +30,7 @@ export class SecretStore extends Construct {
   /**
    * @param login Workload whose login the store uses. Its policy must allow reading the secrets. It needs no pods.
    * @param name Name of the store in Kubernetes. Without it, the store has the name of the service account of `login`.
-   * @param namespaces All namespaces that can use the store, which is then a ClusterSecretStore. Without them, only that of `login` can.
+   * @param namespaces All namespaces that can use the store, which is then a ClusterSecretStore. Without them, only the namespace of `login` can.
    */
   constructor(
     readonly login: Workload,

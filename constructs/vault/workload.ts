@@ -12,7 +12,7 @@ import { Principal } from './principal';
 export interface WorkloadProps extends Omit<LoginProps, 'id'> {
   /** Kubernetes namespace of its pods. */
   readonly namespace: string;
-  /** Service account of its pods. It cannot be `default`, or that of another workload. */
+  /** Service account of its pods. It cannot be `default`, or belong to another workload. */
   readonly serviceAccount: string;
   /** Name of the Kubernetes Deployment that runs it, in the same namespace. @default - the name of the service account */
   readonly deployment?: string;

@@ -66,7 +66,7 @@ function defaultOf({ declarations: [declaration] = [] }: ts.Symbol): string {
   if (!schema || !ts.isCallExpression(schema) || !ts.isPropertyAccessExpression(schema.expression)) return '-';
   const [value] = schema.arguments;
   if (!value || !/^(default|prefault)$/.test(schema.expression.name.text)) return '-';
-  return value.getText() === '{}' ? 'those of its fields' : code(value.getText());
+  return value.getText() === '{}' ? 'the defaults of its fields' : code(value.getText());
 }
 
 /** Whether a type is data whose fields belong in the table. Classes have sections of their own. */

@@ -41,7 +41,7 @@ export interface KvSecretProps<Fields extends KvFields = KvFields> {
   /** Stage of the application that uses the values. It becomes the label `stage`. @default - no label */
   readonly stage?: Stage;
   /**
-   * Number of versions to keep, at least as many as the engine keeps. With `'unset'`, the metadata has no number, and that of the engine applies.
+   * Number of versions to keep, at least as many as the engine keeps. With `'unset'`, the metadata has no number, and the engine's number applies.
    *
    * @default - as many as the engine keeps
    */

@@ -7,7 +7,7 @@ export interface PkiGenerationSettings {
   /** Common name in its certificate, for example `Shop Web CA`. At most 64 characters. */
   readonly commonName: string;
   /**
-   * Lifetime of the authority: at least 30 days, and at most that of the root. Six months to two years are usual. Add the next generation one
+   * Lifetime of the authority: at least 30 days, and at most the root's lifetime. Six months to two years are usual. Add the next generation one
    * certificate's lifetime before the end.
    */
   readonly ttl: Duration;
