@@ -1,5 +1,5 @@
 # Written by `npx strongroom check --write`. To maintain it yourself, delete this line and change `pipelines` in strongroom.config.ts.
-# Checks, plans and applies all environments. Runners have the IAM roles of the jobs: see docs/pipelines.md of Strongroom.
+# Checks, plans and applies all environments. Runners have the IAM roles of the jobs: see docs/guides/pipelines.md of Strongroom.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"

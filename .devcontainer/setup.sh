@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs what a region on one machine needs (docs/region.md) on Debian 13. Run it as root. It can be repeated.
+# Installs what a region on one machine needs (docs/guides/region.md) on Debian 13. Run it as root. It can be repeated.
 set -eu
 cd "$(dirname "$0")/.."
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/strongroom

@@ -1,4 +1,4 @@
-// Refusals that need a plan, and so the live state. docs/changes.md lists them.
+// Refusals that need a plan, and so the live state. docs/operation/changes.md lists them.
 import { shellWord } from '../checks/changes/refusal';
 import { protectedTypes } from '../checks/guardrails/rules/data-survives';
 import { type Identity, identityOf, isMount, named } from '../constructs/terraform/identity';
@@ -112,7 +112,7 @@ async function forbiddenDeletions(all: readonly Planned[], connect: () => VaultC
     .filter(isForbidden)
     .map(
       ({ label }) =>
-        `your token cannot delete the ${label}, so the apply would stop halfway. See "Delete what holds data" in docs/changes.md.`,
+        `your token cannot delete the ${label}, so the apply would stop halfway. See "Delete what holds data" in docs/operation/changes.md.`,
     );
 }
 

@@ -90,7 +90,7 @@ cd "$2"
 shift 2
 exec "$@"`;
     const options = ['--enable-network-policy=true', '--log-file=stdout', `--kubeconfig=${this.plane.kubeconfig}`];
-    // A connection can hang during its cleanup (docs/cluster.md).
+    // A connection can hang during its cleanup (docs/guides/cluster.md).
     options.push('--conntrack-cache-cleanup-period=86400');
     const folders = [dirname(this.policySocket), dirname(agent)];
     this.run('network-policy-agent', ['unshare', '--mount', 'sh', '-ec', script, name, ...folders, agent, ...options], {

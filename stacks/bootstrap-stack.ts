@@ -61,7 +61,7 @@ export class BootstrapStack extends EnvironmentStack {
       platformData: platformData(environment),
       accountData: platformData({ name: '*', account: accountId }),
     });
-    // Other pipelines use roles of their runners, behind CI's boundary (docs/pipelines.md).
+    // Other pipelines use roles of their runners, behind CI's boundary (docs/guides/pipelines.md).
     if (!logins.github) return;
     this.ci = new CiRoles(this, 'ci', {
       ...logins.github,

@@ -98,7 +98,7 @@ test('commands that install providers are shown with the configuration that limi
 
 test('the table of README leads to every page', () => {
   const listed = linksOf('README.md').map(({ target }) => target);
-  const manual = pages.filter((page) => /^docs\/(reference\/)?[^/]+\.md$/.test(page));
+  const manual = pages.filter((page) => /^docs\/((guides|operation|reference)\/)?[^/]+\.md$/.test(page));
   expect(manual.filter((page) => !listed.includes(page))).toEqual([]);
 });
 
@@ -142,8 +142,10 @@ test('README and the first guide start a project with the same commands', () => 
   expect(commands('docs/getting-started.md').slice(0, start.length)).toEqual(start);
 });
 
-test('the fields in docs/configuration.md add a stack, find something in it, and waive that', () => {
-  const [, ...fields] = [...read('docs/configuration.md').matchAll(/^```ts\n(.*?)^```$/gms)].map(([, block]) => block);
+test('the fields in docs/guides/configuration.md add a stack, find something in it, and waive that', () => {
+  const [, ...fields] = [...read('docs/guides/configuration.md').matchAll(/^```ts\n(.*?)^```$/gms)].map(
+    ([, block]) => block,
+  );
   const parts = fields.map((field) => new Function('SecurityGroup', `return {${field}}`)(SecurityGroup));
   const extend = (context: unknown) => {
     for (const part of parts) part.extend?.(context);
@@ -162,8 +164,8 @@ test('the fields in docs/configuration.md add a stack, find something in it, and
   expect(found(waivers)).toEqual([]);
 });
 
-describe('the environment in docs/add-an-environment.md', () => {
-  const page = read('docs/add-an-environment.md');
+describe('the environment in docs/guides/add-an-environment.md', () => {
+  const page = read('docs/guides/add-an-environment.md');
   const literal = (start: string, end: string) => {
     const [, text] = page.split(start);
     return new Function(`return ${text!.split(end)[0]}`)();
@@ -206,7 +208,7 @@ const indented = (text: string) => text.replace(/^(?=.)/gm, '   ');
 test('the tenants of the documentation are those of examples/', () => {
   const simple = read('examples/tenant.ts').trimEnd();
   expect(read('README.md')).toContain(simple.slice(simple.indexOf('/**')));
-  const guide = read('docs/add-a-tenant.md');
+  const guide = read('docs/guides/add-a-tenant.md');
   expect(guide).toContain(indented(simple));
   const [, database] = /^## A database\n.*?^```ts\n(.*?)^```$/ms.exec(guide)!;
   expect(read('examples/tenant-with-database.ts')).toContain(database!.replace(/^(?=.)/gm, '    '));
@@ -227,6 +229,6 @@ describe('a new tenant in prod', () => {
     const [old, current] = [before, now].map((stacks) => pageOf(accessReport('prod', stacks)));
     const gains = changesBetween(old!, current!, 'dev').filter((line) => line.includes('parcels'));
     expect(gains.length).toBeGreaterThan(1);
-    expect(read('docs/add-a-tenant.md')).toContain(indented(gains.join('\n')));
+    expect(read('docs/guides/add-a-tenant.md')).toContain(indented(gains.join('\n')));
   });
 });

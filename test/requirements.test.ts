@@ -57,8 +57,8 @@ test('every test, check, drill and file that a row names exists', () => {
   expect(missing).toEqual([]);
 });
 
-test('docs/first-account.md has a check for every id that waits for real AWS', () => {
-  const page = readFileSync(join(__dirname, '../docs/first-account.md'), 'utf8');
+test('docs/guides/first-account.md has a check for every id that waits for real AWS', () => {
+  const page = readFileSync(join(__dirname, '../docs/guides/first-account.md'), 'utf8');
   const covered = [...doc.matchAll(/^- (\*\*.+\*\*) (.+)$/gm)]
     .filter(([, check = '']) => page.includes(check))
     .flatMap(([, , list = '']) => list.split(', '));

@@ -12,7 +12,7 @@ export const serverFields: readonly FixedField[] = [
     why: 'Each pod that restarts would get the older Vault, which may not read the data.',
     steps: (_, before) => [
       `Set versions.images.vault to '${before}', or to a newer version.`,
-      'Or, if a pod has run that version, restore the snapshot from before the upgrade into empty nodes: docs/disaster-recovery.md',
+      'Or, if a pod has run that version, restore the snapshot from before the upgrade into empty nodes: docs/operation/disaster-recovery.md',
     ],
   },
   ...(['dataGiB', 'auditGiB'] as const).map(

@@ -1,4 +1,4 @@
-// The steps for changes that an apply cannot make. docs/changes.md lists these changes.
+// The steps for changes that an apply cannot make. docs/operation/changes.md lists these changes.
 import type { Facts } from '../../synth/record';
 import { shellWord } from './refusal';
 
@@ -60,7 +60,10 @@ export function removalSteps({ type, id = '', facts }: Holder): readonly string[
   if (type === 'kubernetes_namespace_v1')
     return [copy, `${asBreakGlass}. First apply the later stacks that had something in it, such as operations.`];
   if (type.startsWith('aws_')) return [copy, asBreakGlass];
-  return [copy, 'After the approval, apply with an identity that can delete it, as docs/changes.md describes.'];
+  return [
+    copy,
+    'After the approval, apply with an identity that can delete it, as docs/operation/changes.md describes.',
+  ];
 }
 
 export function renamingSteps({ type }: Holder): readonly string[] {

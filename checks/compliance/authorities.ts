@@ -36,7 +36,7 @@ export const authority: ComplianceCheck = {
       ends.push(end);
     }
     const fix =
-      'add a generation and make it the default, as docs/authorities.md describes; check the expiry of its root too';
+      'add a generation and make it the default, as docs/operation/changes.md describes; check the expiry of its root too';
     if (failures.length > 0) return failure([...failures, ...warnings].join(', '), fix);
     if (warnings.length > 0) return warning(warnings.join(', '), fix);
     return ok(ends.length > 0 ? `full lifetimes until ${dateOf(Math.min(...ends))}` : 'no authority has roles');

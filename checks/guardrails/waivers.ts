@@ -37,7 +37,7 @@ function mistakeIn(
   const isCheckov = /^CKV2?_[A-Z0-9]+_\d+$/.test(rule);
   const isVulnerability = vulnerabilityId.test(rule) && !known.includes(rule);
   if (!isCheckov && !isVulnerability && !known.includes(rule)) {
-    return `There is no guardrail or Checkov check '${rule}'. docs/guardrails.md lists the guardrails.`;
+    return `There is no guardrail or Checkov check '${rule}'. docs/reference/guardrails.md lists the guardrails.`;
   }
   if (isCheckov && at !== '*') return `Checkov cannot skip a check for '${at}' only. Write '*', or fix the resource.`;
   if (!reason.trim() || !owner.trim())

@@ -32,7 +32,7 @@ interface Token {
   readonly acl: Acl | undefined;
 }
 
-/** Reads a request from each line that is not blank, and writes a decision or an error for each. `docs/acl.md` describes both. */
+/** Reads a request from each line that is not blank, and writes a decision or an error for each. `docs/guides/acl.md` describes both. */
 export async function decide(input: AsyncIterable<Buffer | string>, output: NodeJS.WritableStream): Promise<void> {
   const tokenOf = cachedTokens();
   let stopped: unknown;

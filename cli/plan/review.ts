@@ -123,7 +123,7 @@ export function review(
           [
             environment.name,
             part,
-            'is no longer in the program, and continues to exist. Destroy it first: docs/destroy.md',
+            'is no longer in the program, and continues to exist. Destroy it first: docs/operation/destroy.md',
           ] as const,
       ),
       ...inResources(lossOf),

@@ -43,7 +43,7 @@ export async function scanImages({ stacks, since }: Written, say: Say): Promise<
 }
 
 export const wayOut =
-  'Use a version with the fix in `versions` of strongroom.config.ts, or add a waiver there: see docs/pipelines.md of Strongroom.';
+  'Use a version with the fix in `versions` of strongroom.config.ts, or add a waiver there: see docs/guides/pipelines.md of Strongroom.';
 
 /** Images as their publishers name them, because a scan has no login to the mirror of an environment. */
 export function publishedImages(stacks: readonly SynthesizedStack[], { environments }: Project): readonly string[] {

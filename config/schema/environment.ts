@@ -95,7 +95,7 @@ export const fields = z.strictObject({
   gitops: gitops.default(false),
   /**
    * Keeps the operator of a way of delivery installed, although no delivery uses it any more. Set it for the one apply that moves the last delivery
-   * to another way (docs/delivery.md).
+   * to another way (docs/guides/delivery.md).
    *
    * @default - none
    */

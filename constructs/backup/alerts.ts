@@ -4,7 +4,7 @@ import { dailyBackup } from './velero';
 /** Problems of the backups of cluster objects. @param namespace Namespace of Velero. */
 export function backupAlerts(namespace: string) {
   const daily = `{namespace="${namespace}",schedule="${dailyBackup}"}`;
-  const fix = 'Follow [When a backup fails](backup.md#when-a-backup-fails).';
+  const fix = 'Follow [When a backup fails](operation/backup.md#when-a-backup-fails).';
   return [
     {
       name: 'BackupOld',

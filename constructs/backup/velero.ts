@@ -79,7 +79,7 @@ const securityContext = {
 /**
  * Velero, which saves the objects of the cluster every night. It saves no volumes.
  *
- * It can only read. A restore needs more: an administrator allows it until the restore is done (docs/backup.md).
+ * It can only read. A restore needs more: an administrator allows it until the restore is done (docs/operation/backup.md).
  *
  * @see https://velero.io/docs
  */

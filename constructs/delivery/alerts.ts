@@ -4,7 +4,7 @@ import { csiDriver } from './csi';
 import { externalSecrets } from './external-secrets-operator';
 import { vaultSecretsOperator } from './vault-secrets-operator';
 
-const notArrived = '[When a secret does not arrive](delivery.md#when-a-secret-does-not-arrive).';
+const notArrived = '[When a secret does not arrive](guides/delivery.md#when-a-secret-does-not-arrive).';
 const notReady = `{namespace="${externalSecrets}",condition="Ready",status="False"} == 1`;
 
 /** Problems of the External Secrets Operator. The labels of a store or secret begin with `exported_`. */

@@ -28,7 +28,7 @@ export interface DeliveryProps<Field extends string = string, By extends Deliver
   /** Environment variables of the {@link Deployment}, with their fields: `{ API_KEY: 'api_key' }`. They need `onChange: 'restart'`. @default - none */
   readonly env?: Readonly<Record<string, Field>>;
   /**
-   * Way of delivery (docs/delivery.md). The Vault Secrets `operator` copies the values into a Kubernetes Secret. A Vault `agent` in each pod of a
+   * Way of delivery (docs/guides/delivery.md). The Vault Secrets `operator` copies the values into a Kubernetes Secret. A Vault `agent` in each pod of a
    * {@link Deployment} keeps them in memory. So does the `csi` driver, without a sidecar. A {@link SecretStore} copies KV secrets with the External
    * Secrets Operator. `cert-manager` delivers certificates, and creates their keys itself.
    *

@@ -3,7 +3,7 @@ import type { Alert } from '../monitoring/alert';
 /** Problems of the log shipper. @param namespace Its namespace. */
 export function logAlerts(namespace: string) {
   const output = (metric: string) => `increase(fluentbit_output_${metric}_total{namespace="${namespace}"}[15m])`;
-  const fix = `See the answer of CloudWatch Logs: \`kubectl -n ${namespace} logs {{ $labels.pod }}\`. [Logs of pods](logs.md#logs-of-pods) lists what the pod needs.`;
+  const fix = `See the answer of CloudWatch Logs: \`kubectl -n ${namespace} logs {{ $labels.pod }}\`. [Logs of pods](operation/runtime-security.md#logs-of-pods) lists what the pod needs.`;
   return [
     {
       name: 'LogsDelayed',

@@ -33,7 +33,7 @@ export function monitoringAlerts(namespace: string) {
       severity: 'critical',
       query: `increase(alertmanager_notifications_failed_total{namespace="${namespace}"}[15m]) > 0`,
       problem: 'Alertmanager cannot deliver alerts through {{ $labels.integration }}.',
-      fix: 'See the log of Alertmanager, and check the keys of the Secret `alert-receivers`: [Receivers](monitoring.md#receivers).',
+      fix: 'See the log of Alertmanager, and check the keys of the Secret `alert-receivers`: [Receivers](operation/monitoring.md#receivers).',
     },
   ] satisfies readonly Alert[];
 }

@@ -24,7 +24,7 @@ export const admissionAlerts = [
     query: `(sum(up{${own},pod=~"gatekeeper-controller-manager-.+"}) or vector(0)) < 1`,
     for: '5m',
     problem: 'Gatekeeper does not answer. Pods of applications are refused in production, and not checked elsewhere.',
-    fix: 'See `kubectl -n gatekeeper-system get pods`. If it stops deployments in production: [If Gatekeeper is down](admission.md#if-gatekeeper-is-down).',
+    fix: 'See `kubectl -n gatekeeper-system get pods`. If it stops deployments in production: [If Gatekeeper is down](guides/admission.md#if-gatekeeper-is-down).',
   },
   {
     name: 'GatekeeperAuditStale',
@@ -51,7 +51,7 @@ export const admissionAlerts = [
     query: `sum(increase(${refusals}[5m])) > 10`,
     problem:
       'Gatekeeper has refused {{ $value | humanize }} requests in 5 minutes. A controller may be unable to create its pods.',
-    fix: 'See which: `kubectl -n gatekeeper-system logs -l control-plane=controller-manager --tail=-1 | grep denied`, and follow the [rule](admission.md).',
+    fix: 'See which: `kubectl -n gatekeeper-system logs -l control-plane=controller-manager --tail=-1 | grep denied`, and follow the [rule](guides/admission.md).',
   },
   {
     name: 'GatekeeperViolations',

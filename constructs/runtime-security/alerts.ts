@@ -10,7 +10,7 @@ export function runtimeAlerts(namespace: string, stackNamespace: string) {
   const fix =
     'Find the event: `kubectl -n ' +
     `${namespace} logs -l app.kubernetes.io/name=falco --prefix --tail=-1 | grep "{{ $labels.rule_name }}"\`. ` +
-    'Then follow [When Falco reports something](runtime-security.md#when-falco-reports-something).';
+    'Then follow [When Falco reports something](operation/runtime-security.md#when-falco-reports-something).';
   return [
     {
       name: 'FalcoCritical',

@@ -85,7 +85,7 @@ export function vaultAlerts({ namespace, nodes }: { readonly namespace: string; 
       query: `${volume('available')} / ${volume('capacity')} < 0.15`,
       for: '5m',
       problem: 'The volume {{ $labels.persistentvolumeclaim }} is almost full.',
-      fix: `For an audit volume, follow the runbook ${auditRunbook}. For a data volume, [resize Vault](changes.md#resize-vault).`,
+      fix: `For an audit volume, follow the runbook ${auditRunbook}. For a data volume, [resize Vault](operation/changes.md#resize-vault).`,
     },
     {
       name: 'VaultSlow',

@@ -12,7 +12,7 @@ export function configurationPage(source: Source): string {
   /** For values that Strongroom fills in. */
   const given = (table: string) => table.replaceAll('**required**', '-');
   return page('Reference: configuration', [
-    '[Configure a project](../configuration.md) and [Add an environment](../add-an-environment.md) have examples.',
+    '[Configure a project](../guides/configuration.md) and [Add an environment](../guides/add-an-environment.md) have examples.',
     'A field inside an optional object is **required** only if you write that object. In a path, `<name>` is a name that you choose, ' +
       '`<key>` is one of the listed keys, and `[]` is an element of a list.',
     '## Project',

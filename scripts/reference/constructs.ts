@@ -6,7 +6,7 @@ import { docstringOf, notesOf, pathOf, type Source } from './source';
 
 export function constructsPage(source: Source): string {
   const introduction =
-    "The classes and functions of `import { … } from 'strongroom'`. [Add a tenant](../add-a-tenant.md) shows how it fits together.\n\n" +
+    "The classes and functions of `import { … } from 'strongroom'`. [Add a tenant](../guides/add-a-tenant.md) shows how it fits together.\n\n" +
     'In the examples, `scope` is your tenant, `principal` a `Principal`, `workload` a `Workload`, `kv` a `KvEngine`, `databases` a `DatabaseEngine`, ' +
     '`connection` a `PostgresConnection`, `root` a `PkiRoot`, and `certificate` the PEM of an authority.\n\n' +
     'A prop that is not valid throws a `UserError`. A prop inside an optional object is **required** only if you write that object.';
@@ -20,7 +20,7 @@ export function testingPage(source: Source): string {
 
 export function platformPage(source: Source): string {
   const introduction =
-    "Constructs for [CDKTF programs of your own](../constructs.md). The other classes in `strongroom/constructs` are made for Strongroom's own stacks.\n\n" +
+    "Constructs for [CDKTF programs of your own](../guides/constructs.md). The other classes in `strongroom/constructs` are made for Strongroom's own stacks.\n\n" +
     'In the examples, `scope` is your stack, `accountId` and `region` are its place in AWS, `keyArn` is a KMS key, `network` a `Network`, and `cluster` a `Cluster`.';
   return pageOf(source, 'constructs of the platform', introduction, platformConstructs(source), true);
 }

@@ -1,4 +1,4 @@
-// The life of an authority, as docs/authorities.md describes it.
+// The life of an authority, as docs/operation/changes.md describes it.
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import type { PkiGenerationSettings } from '../../constructs/vault/engines/pki-generation';

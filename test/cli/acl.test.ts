@@ -220,19 +220,19 @@ test('decide stops at a line that is too long, after the answers to the lines be
   });
 });
 
-const page = readFileSync('docs/acl.md', 'utf8');
+const page = readFileSync('docs/guides/acl.md', 'utf8');
 const examples = [...page.matchAll(/^```console\n\$ npx strongroom acl ([^\n]+)\n(.*?)^```$/gms)].map(
   ([, command, output]) => [command!, output!] as const,
 );
 
-test.each(examples)('docs/acl.md shows the output of acl %s', async (command, output) => {
+test.each(examples)('docs/guides/acl.md shows the output of acl %s', async (command, output) => {
   const policy = file('app.hcl', /```hcl\n(.*?)```/s.exec(page)![1]!);
   const [args, input = ''] = command.split(" <<< '");
   const { stdout } = await acl(args!.replace('app.hcl', policy).split(' '), input.slice(0, -1));
   expect(stdout.replace(policy, 'app.hcl')).toBe(output);
 });
 
-test('docs/acl.md shows every command, and decide with the example of its help', async () => {
+test('docs/guides/acl.md shows every command, and decide with the example of its help', async () => {
   expect(examples.map(([command]) => command.split(' ')[0])).toEqual(['can', 'can', 'can', 'lint', 'decide']);
   expect((await acl(['decide', '--help'])).stdout).toContain(`strongroom acl ${examples.at(-1)![0]}`);
 });

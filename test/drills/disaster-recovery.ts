@@ -8,13 +8,13 @@ export const THROWN_AWAY_TOKEN_IS_DEAD =
   'if VAULT_TOKEN=$THROWN_AWAY vault token lookup > /dev/null 2>&1; then echo the token of the empty Vault is still good >&2; exit 1; fi';
 
 /**
- * The commands of a section of docs/disaster-recovery.md, block by block.
+ * The commands of a section of docs/operation/disaster-recovery.md, block by block.
  *
  * @param kind What the first line of a block says.
  * @throws Error where there are more or fewer blocks than the drill follows.
  */
 export function blocksOf(section: string, count: number, kind: 'sh' | 'sh pods' = 'sh'): readonly string[] {
-  const document = readFileSync(join(__dirname, '../../docs/disaster-recovery.md'), 'utf8');
+  const document = readFileSync(join(__dirname, '../../docs/operation/disaster-recovery.md'), 'utf8');
   const [, text = ''] = document.split(`\n## ${section}\n`);
   const [own = ''] = text.split('\n## ');
   const blocks = [...own.matchAll(new RegExp(`^ *\`\`\`${kind}\\n(.*?)^ *\`\`\`$`, 'gms'))].map(

@@ -28,7 +28,7 @@ const CANARY = 'snapshot-drill/0';
 
 export const recoveryRegion: Drill = {
   name: 'recovery-region',
-  steps: `Save a snapshot of prod with ${SECRETS.toLocaleString('en')} secrets, copy it, and write ten more times. Lose the region of prod, fail over to dr, and fail back, with the commands of docs/disaster-recovery.md.`,
+  steps: `Save a snapshot of prod with ${SECRETS.toLocaleString('en')} secrets, copy it, and write ten more times. Lose the region of prod, fail over to dr, and fail back, with the commands of docs/operation/disaster-recovery.md.`,
   expected:
     'dr replaces prod with the replica of prod’s unseal key, and with no other key. Every secret, policy, lease and certificate serial number is restored, except the last ten writes. The failback loses nothing, every node can vote, and two Vaults never run at the same time.',
   async run(world, say) {

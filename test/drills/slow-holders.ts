@@ -95,9 +95,9 @@ async function giveUp(world: World, terminals: HolderTerminals, VAULT_TOKEN: str
   deepEqual(await otherRootTokens(world), []);
 }
 
-/** A command of docs/init-ceremony.md, with values for its placeholders. */
+/** A command of docs/operation/init-ceremony.md, with values for its placeholders. */
 function typed(command: string, values: Readonly<Record<string, string>>): string {
-  const page = readFileSync(join(__dirname, '../../docs/init-ceremony.md'), 'utf8');
-  if (!page.includes(command)) throw new Error(`docs/init-ceremony.md does not have '${command}'.`);
+  const page = readFileSync(join(__dirname, '../../docs/operation/init-ceremony.md'), 'utf8');
+  if (!page.includes(command)) throw new Error(`docs/operation/init-ceremony.md does not have '${command}'.`);
   return command.replace(/<(\w+)>/g, (_, name: string) => values[name]!);
 }

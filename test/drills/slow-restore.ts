@@ -28,7 +28,7 @@ export const largeRestore: Drill = {
 function restoreOf(name: string, megabytes: number, speeds: Speeds): Drill {
   return {
     name,
-    steps: `Save a snapshot of ${megabytes} MB. Verify and restore it with the commands of docs/disaster-recovery.md, over a line that uploads ${speeds.up / MB} MB per second.`,
+    steps: `Save a snapshot of ${megabytes} MB. Verify and restore it with the commands of docs/operation/disaster-recovery.md, over a line that uploads ${speeds.up / MB} MB per second.`,
     expected: `Vault accepts the slow upload, and has the data of the snapshot. No command needs ${MAX_MEMORY_MB} MB of memory.`,
     async run(world, say) {
       await snapshotBucket(world);

@@ -19,7 +19,7 @@ interface Recovered {
   readonly there: readonly object[];
 }
 
-/** The region is back, and prod's Vault goes home by the commands of docs/disaster-recovery.md. */
+/** The region is back, and prod's Vault goes home by the commands of docs/operation/disaster-recovery.md. */
 export async function wayBack({ prod, dr, root, ci, reader, there }: Recovered, say: Say): Promise<Observed> {
   const [emptying, saving, ending, restoring, anew, voting, moving, warming] = blocksOf(
     'Fail back to the original region',

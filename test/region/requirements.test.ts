@@ -29,8 +29,11 @@ test('on another system, only the way to Linux is shown', async () => {
   expect(missing).toEqual([expect.stringContaining('development container')]);
 });
 
-test.each(['docs/region.md', '.devcontainer/setup.sh'])('%s installs the packages that a region needs', (file) => {
-  const text = readFileSync(join(__dirname, '../..', file), 'utf8').replaceAll('\\\n', ' ');
-  const installed = /apt-get install (?:--\S+ )*(.+)/.exec(text)![1]!.trim().split(/\s+/);
-  expect(installed.sort()).toEqual([...new Set(Object.values(requirements.packages))].sort());
-});
+test.each(['docs/guides/region.md', '.devcontainer/setup.sh'])(
+  '%s installs the packages that a region needs',
+  (file) => {
+    const text = readFileSync(join(__dirname, '../..', file), 'utf8').replaceAll('\\\n', ' ');
+    const installed = /apt-get install (?:--\S+ )*(.+)/.exec(text)![1]!.trim().split(/\s+/);
+    expect(installed.sort()).toEqual([...new Set(Object.values(requirements.packages))].sort());
+  },
+);

@@ -1,4 +1,4 @@
-# Checks, plans and applies all environments. Runners have the IAM roles of the jobs: see docs/pipelines.md of Strongroom.
+# Checks, plans and applies all environments. Runners have the IAM roles of the jobs: see docs/guides/pipelines.md of Strongroom.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"

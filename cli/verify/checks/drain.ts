@@ -16,7 +16,7 @@ export const drain: SecurityTest = {
     const pods = await list<Pod>('pods', '-l', 'component=server');
     if (pods.length > 0 && pods.every(({ metadata }) => metadata.labels?.['vault-initialized'] === 'false')) {
       if (seal.replicaOf) return ok('Vault is empty, and waits for a failover');
-      const fix = `if it is new, run: npx strongroom init ${name}; if it had data, follow docs/disaster-recovery.md`;
+      const fix = `if it is new, run: npx strongroom init ${name}; if it had data, follow docs/operation/disaster-recovery.md`;
       return (production ? failure : warning)('Vault is not initialized', fix);
     }
     const doctor = `run: npx strongroom doctor ${name}`;

@@ -34,7 +34,7 @@ export const restore: SecurityTest = {
       Backup: { ...daily.spec.template, includedNamespaces: [source] },
       Restore: { backupName: name, namespaceMapping: { [source]: target }, includedResources: ['configmaps'] },
     };
-    const fix = 'follow "When a backup fails" in docs/backup.md';
+    const fix = 'follow "When a backup fails" in docs/operation/backup.md';
     for (const [kind, spec] of Object.entries(steps)) {
       await kubectl.create({ apiVersion: 'velero.io/v1', kind, metadata: { name, namespace }, spec });
       const phase = () =>

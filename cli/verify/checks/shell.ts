@@ -32,7 +32,10 @@ export const shell: SecurityTest = {
     };
     const outcome = await poll(reported, 120, 5);
     if (typeof outcome === 'string')
-      return failure(outcome, `see kubectl -n ${platform.falcoNamespace} get pods, and docs/runtime-security.md`);
+      return failure(
+        outcome,
+        `see kubectl -n ${platform.falcoNamespace} get pods, and docs/operation/runtime-security.md`,
+      );
     if (environment.monitoring === false || !environment.monitoring.routes.warning) {
       return warning('Falco reported a shell, but nobody gets the alert', 'set monitoring.routes.warning');
     }

@@ -40,7 +40,7 @@ export const pkiGeneration = z.strictObject({
 
 /**
  * One intermediate authority of a mount, which has older and newer ones. Its certificate contains all settings but `retired`, so Terraform
- * refuses to change them: add a generation instead. Remove a generation once its last certificate has expired (docs/authorities.md).
+ * refuses to change them: add a generation instead. Remove a generation once its last certificate has expired (docs/operation/changes.md).
  */
 export class PkiGeneration extends Construct {
   /** Undefined while nobody has signed the request. */

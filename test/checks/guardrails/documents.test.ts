@@ -8,15 +8,16 @@ import { example } from '../../example/project';
 
 const read = (file: string) => readFileSync(`${__dirname}/../../../${file}`, 'utf8');
 
-test('docs/guardrails.md has a row for every guardrail, and no others', () => {
+test('docs/reference/guardrails.md has a row for every guardrail, and no others', () => {
   const rows = guardrails.map(
     ({ id, title, why, sameAs = [] }) => `| ${id} | ${title} | ${why} | ${sameAs.join(' ')} |`,
   );
-  expect(read('docs/guardrails.md').match(/^\| SR-.*$/gm)).toEqual(rows);
+  expect(read('docs/reference/guardrails.md').match(/^\| SR-.*$/gm)).toEqual(rows);
 });
 
-test('docs/guardrails.md names the rules that skip disposable environments', () => {
-  const [, named = ''] = /^Disposable environments.*\n?.*without (`SR-.*)\.$/m.exec(read('docs/guardrails.md')) ?? [];
+test('docs/reference/guardrails.md names the rules that skip disposable environments', () => {
+  const [, named = ''] =
+    /^Disposable environments.*\n?.*without (`SR-.*)\.$/m.exec(read('docs/reference/guardrails.md')) ?? [];
   const skipping = guardrails.filter(({ skipsDisposable }) => skipsDisposable).map(({ id }) => id);
   expect(named.match(/SR-[A-Z]+-\d+/g)).toEqual(skipping);
 });

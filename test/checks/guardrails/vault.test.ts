@@ -173,16 +173,19 @@ describe('an AWS login accepts an IAM role', () => {
     expect(login(role)).toEqual([]);
   });
 
-  test.each(['trial', 'trial-eu'])('of the runners of %s, with the names that docs/pipelines.md gives them', (name) => {
-    const arn = (job: string) => `arn:aws:iam::${trial.account}:role/strongroom-${name}-ci-${job}`;
-    const logins = { oidc: {}, roleArns: { 'ci-plan': [arn('plan'), arn('save')], 'ci-apply': [arn('apply')] } };
-    const project = smallProject({
-      environments: [{ ...trial, name, logins }],
-    });
-    const vault = synthesize({ project }).stacks.find(({ part }) => part === 'vault')!;
-    expect(JSON.stringify(vault.resources('vault_aws_auth_backend_role'))).toContain(arn('save'));
-    expect(awsLogins.check(vault).map(({ fix }) => fix)).toEqual([]);
-  });
+  test.each(['trial', 'trial-eu'])(
+    'of the runners of %s, with the names that docs/guides/pipelines.md gives them',
+    (name) => {
+      const arn = (job: string) => `arn:aws:iam::${trial.account}:role/strongroom-${name}-ci-${job}`;
+      const logins = { oidc: {}, roleArns: { 'ci-plan': [arn('plan'), arn('save')], 'ci-apply': [arn('apply')] } };
+      const project = smallProject({
+        environments: [{ ...trial, name, logins }],
+      });
+      const vault = synthesize({ project }).stacks.find(({ part }) => part === 'vault')!;
+      expect(JSON.stringify(vault.resources('vault_aws_auth_backend_role'))).toContain(arn('save'));
+      expect(awsLogins.check(vault).map(({ fix }) => fix)).toEqual([]);
+    },
+  );
 
   test.each([
     'strongroom-prod-orders',

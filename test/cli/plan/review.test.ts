@@ -51,7 +51,7 @@ test('a stack that the program no longer has is a loss, and continues to exist',
   expect(losses[0]).toEqual({
     ...{
       subject: 'tenant-shop',
-      text: 'is no longer in the program, and continues to exist. Destroy it first: docs/destroy.md',
+      text: 'is no longer in the program, and continues to exist. Destroy it first: docs/operation/destroy.md',
       environments: ['dev'],
     },
   });

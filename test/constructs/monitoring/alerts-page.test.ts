@@ -13,7 +13,7 @@ const readable = (text: string) =>
 
 const page = `# Alerts
 
-What each alert means, and what to do first. Messages of Alertmanager link here. [Monitoring](monitoring.md) describes who gets them.
+What each alert means, and what to do first. Messages of Alertmanager link here. [Monitoring](operation/monitoring.md) describes who gets them.
 
 The queries are those of \`prod\`. This page is generated from the alerts in the code: \`STRONGROOM_WRITE_EXAMPLES=1 npx jest alerts-page\`.
 ${rules

@@ -61,9 +61,9 @@ test("images of the account's registry are approved", () => {
   expect(brokenRules(own)).toEqual([]);
 });
 
-test('docs/admission.md has a row for every rule, and no others', () => {
+test('docs/guides/admission.md has a row for every rule, and no others', () => {
   const rows = admissionRules.map(({ kind, fix, atMost = 'deny' }) => `| \`${kind}\` | ${fix} | \`${atMost}\` |`);
-  expect(readFileSync('docs/admission.md', 'utf8').match(/^\| `K8s.* \|$/gm)).toEqual(rows);
+  expect(readFileSync('docs/guides/admission.md', 'utf8').match(/^\| `K8s.* \|$/gm)).toEqual(rows);
 });
 
 /** As the API calls the fields of a pod: `init_container` are `initContainers`. */

@@ -174,7 +174,7 @@ async function rotate(apps: Applications): Promise<string> {
     const role = await run.root.read(path);
     restore.set(path, Object.fromEntries(['username', ...Object.keys(change)].map((key) => [key, role[key]])));
     await run.root.write(path, { ...restore.get(path), ...change });
-    // As docs/delivery.md says for a new schedule.
+    // As docs/guides/delivery.md says for a new schedule.
     if ('rotation_schedule' in change) await run.root.expect('POST', path.replace('static-roles', 'rotate-role'));
   }
   try {

@@ -19,7 +19,7 @@ const names = (list: string): readonly string[] =>
     ({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`,
   );
 
-/** The cluster is lost with all its objects and volumes. An operator types the commands of docs/disaster-recovery.md. */
+/** The cluster is lost with all its objects and volumes. An operator types the commands of docs/operation/disaster-recovery.md. */
 export function recovery(apps: Applications, results: Results): ListrTask[] {
   const { run } = apps;
   const files: Record<string, string> = {};

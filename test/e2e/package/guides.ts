@@ -34,8 +34,8 @@ export function followGuides(results: Results, folder: Folder, tarball: string):
       return undefined;
     }),
     results.check('add-a-tenant.md adds a tenant, and its test passes', async () => {
-      const [create, check] = blocksOf('add-a-tenant.md', 'console').map(scriptOf);
-      const [tenant, , test] = blocksOf('add-a-tenant.md', 'ts');
+      const [create, check] = blocksOf('guides/add-a-tenant.md', 'console').map(scriptOf);
+      const [tenant, , test] = blocksOf('guides/add-a-tenant.md', 'ts');
       await folder.run(create!);
       folder.write('tenants/parcels.ts', tenant!);
       folder.write('test/parcels.test.ts', test!);

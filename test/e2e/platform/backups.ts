@@ -7,7 +7,7 @@ export function velero(run: RegionRun, ...args: readonly string[]): Promise<stri
   return run.kubectl('exec', '-n', 'velero', 'deploy/velero', '--', '/velero', ...args);
 }
 
-/** Saves the objects of the cluster, deletes a namespace, and restores it with the commands of docs/backup.md. */
+/** Saves the objects of the cluster, deletes a namespace, and restores it with the commands of docs/operation/backup.md. */
 export function backups(run: RegionRun, results: Results): ListrTask[] {
   const shop = 'restored-shop';
   const inShop = (...args: readonly string[]) => run.kubectl(...args, '-n', shop);

@@ -6,7 +6,7 @@ import { untilHealthy } from './nodes';
 import type { RegionRun } from './region-run';
 import { whileWriting } from './writer';
 
-/** The commands of docs/disaster-recovery.md, on pods and volumes. */
+/** The commands of docs/operation/disaster-recovery.md, on pods and volumes. */
 export function disasterRecovery(run: RegionRun, results: Results): ListrTask[] {
   return [
     results.check('a node of Vault loses its volume: it gets a new one, and joins again', () =>

@@ -15,7 +15,7 @@ import type { Results } from '../results';
 
 runProgram(() => deployAndCheck('size', checks));
 
-/** Changes of a deployed environment, by the commands of docs/changes.md, while a client writes. */
+/** Changes of a deployed environment, by the commands of docs/operation/changes.md, while a client writes. */
 function checks(run: RegionRun, results: Results): ListrTask[] {
   const copy = new ChangedCheckout(join(regionFolder, 'size'));
   const change = (from: string, to: string) => copy.replace('environments/local.ts', from, to);
