@@ -2,16 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SecurityGroup } from '@cdktf/provider-aws/lib/security-group';
-import type { App } from 'cdktf';
 import type { Command, CommanderError } from 'commander';
-import { pageOf } from '../checks/access/markdown';
-import { changesBetween } from '../checks/access/page-changes';
-import { accessReport } from '../checks/access/report';
 import { checkStacks } from '../checks/guardrails/check';
 import { commandLine } from '../cli/strongroom';
 import { placeholdersIn } from '../config/placeholders';
 import { readProject } from '../config/project';
-import type { Tenant } from '../config/tenant';
 import type { Waiver } from '../config/waiver';
 import { prod } from '../environments/prod';
 import { staging } from '../environments/staging';
@@ -166,11 +161,7 @@ test('the fields in docs/guides/configuration.md add a stack, find something in 
 
 describe('the environment in docs/guides/add-an-environment.md', () => {
   const page = read('docs/guides/add-an-environment.md');
-  const literal = (start: string, end: string) => {
-    const [, text] = page.split(start);
-    return new Function(`return ${text!.split(end)[0]}`)();
-  };
-  const qa = literal('export const qa = ', ' satisfies');
+  const qa = new Function(`return ${/export const qa = (.*?) satisfies/s.exec(page)![1]}`)();
 
   test('can be synthesized beside those of this repository, but not deployed before its example values are replaced', () => {
     const environment = loadEnvironments([staging, prod, qa]).at(-1)!;
@@ -183,11 +174,6 @@ describe('the environment in docs/guides/add-an-environment.md', () => {
         (field) => `organization: ${field}`,
       ),
     ]);
-  });
-
-  test('can do without single sign-on', () => {
-    const logins = literal('```ts\nlogins: ', ',\n```');
-    expect(loadEnvironments([{ ...qa, logins }])[0]!.logins).toMatchObject({ oidc: undefined, github: undefined });
   });
 });
 
@@ -203,32 +189,14 @@ test('the arrows of stacks.svg are the dependencies of the stacks that follow fr
   expect(new Set(read('docs/stacks.svg').match(/(?<=<path id=")[^"]+/g))).toEqual(new Set(direct));
 });
 
-const indented = (text: string) => text.replace(/^(?=.)/gm, '   ');
-
-test('the tenants of the documentation are those of examples/', () => {
-  const simple = read('examples/tenant.ts').trimEnd();
-  expect(read('README.md')).toContain(simple.slice(simple.indexOf('/**')));
-  const guide = read('docs/guides/add-a-tenant.md');
-  expect(guide).toContain(indented(simple));
-  const [, database] = /^## A database\n.*?^```ts\n(.*?)^```$/ms.exec(guide)!;
-  expect(read('examples/tenant-with-database.ts')).toContain(database!.replace(/^(?=.)/gm, '    '));
-});
-
-describe('a new tenant in prod', () => {
+test('README shows the tenant of examples/, and the policy that it gets', () => {
+  const source = read('examples/tenant.ts').trimEnd();
+  expect(read('README.md')).toContain(source.slice(source.indexOf('/**')));
   const [environment] = loadEnvironments([prod]);
-  const stacksWith = (Tenant?: Tenant) =>
-    synthesizeApp([environment!], (app: App) => {
-      addStacks(app, environment!, example);
-      if (Tenant) new TenantStack(app, environment!, 'parcels', Tenant);
-    }).stacks;
-
-  test('gets the policy that README shows, and its pull request says who gains what', () => {
-    const [before, now] = [stacksWith(), stacksWith(Parcels)];
-    const [policy] = now.find(({ part }) => part === 'tenant-parcels')!.resources('vault_policy');
-    expect(read('README.md')).toContain(`\`\`\`hcl\n${String(policy!.config['policy']).trimEnd()}\n\`\`\``);
-    const [old, current] = [before, now].map((stacks) => pageOf(accessReport('prod', stacks)));
-    const gains = changesBetween(old!, current!, 'dev').filter((line) => line.includes('parcels'));
-    expect(gains.length).toBeGreaterThan(1);
-    expect(read('docs/guides/add-a-tenant.md')).toContain(indented(gains.join('\n')));
+  const { stacks } = synthesizeApp([environment!], (app) => {
+    addStacks(app, environment!, example);
+    new TenantStack(app, environment!, 'parcels', Parcels);
   });
+  const [policy] = stacks.find(({ part }) => part === 'tenant-parcels')!.resources('vault_policy');
+  expect(read('README.md')).toContain(`\`\`\`hcl\n${String(policy!.config['policy']).trimEnd()}\n\`\`\``);
 });

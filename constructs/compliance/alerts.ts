@@ -19,7 +19,7 @@ export function rotationAlerts(namespace: string) {
       // Longer than the job can run.
       for: '15m',
       problem: 'The job that rotates secrets has failed, has not run for a day, or does not exist.',
-      fix: 'Follow [When the job fails](guides/secrets.md#when-the-job-fails).',
+      fix: 'Follow [When a nightly job fails](operation/monitoring.md#when-a-nightly-job-fails).',
     },
   ] satisfies readonly Alert[];
 }
@@ -36,7 +36,7 @@ export function complianceAlerts(namespace: string) {
       for: '15m',
       problem:
         'Vault differs from the program, a secret is overdue or damaged, an authority must be replaced, or the daily check did not run.',
-      fix: 'Follow [When the check fails](operation/monitoring.md#when-the-check-fails).',
+      fix: 'Follow [When a nightly job fails](operation/monitoring.md#when-a-nightly-job-fails).',
     },
   ] satisfies readonly Alert[];
 }

@@ -233,6 +233,6 @@ test.each(examples)('docs/guides/acl.md shows the output of acl %s', async (comm
 });
 
 test('docs/guides/acl.md shows every command, and decide with the example of its help', async () => {
-  expect(examples.map(([command]) => command.split(' ')[0])).toEqual(['can', 'can', 'can', 'lint', 'decide']);
+  expect(examples.map(([command]) => command.split(' ')[0])).toEqual(['can', 'can', 'lint', 'decide']);
   expect((await acl(['decide', '--help'])).stdout).toContain(`strongroom acl ${examples.at(-1)![0]}`);
 });

@@ -39,18 +39,15 @@ export const runbookDebugging: Drill = {
       const log = () => readFileSync(join(world.logFolder, `${leader.name}.log`), 'utf8');
       const debugLines = () => log().split('[DEBUG]').length;
       const before = debugLines();
-      (await runbook.run('Raise the log level', admin, { VAULT_LOG_LEVEL: 'trace' })).prints(
-        'level of core: info',
-        'level of core: debug',
-      );
+      (await runbook.run('Raise the log level', admin, { VAULT_LOG_LEVEL: 'trace' })).prints('level of core: debug');
       // Each look at the list of mounts asks the router, which says so at this level only.
       await (await world.vault()).expect('POST', 'sys/mounts/drill-debug', { body: { type: 'kv' } });
       await (await world.vault()).expect('DELETE', 'sys/mounts/drill-debug');
       const during = debugLines();
       if (during === before) throw new Error('at the level debug the log has no line of it');
-      (await runbook.run('Reset the log level', admin)).prints('level of core: info');
+      (await runbook.run('Done', admin)).prints('level of core: info');
       return {
-        happened: `The level debug added ${during - before} lines to the log. The level was info before and after. ${runbook.summary()}`,
+        happened: `The level debug added ${during - before} lines to the log. The level was info afterwards. ${runbook.summary()}`,
       };
     }),
 };

@@ -71,7 +71,7 @@ test.each(runbookNames())('%s lists roles, commands and their answers', (name) =
   expect(typed.filter(({ answers }) => answers.length === 0)).toEqual([]);
   expect(sections.some(({ title }) => title.endsWith('Done'))).toBe(true);
   const text = readFileSync(join(__dirname, `../../docs/runbooks/${name}.md`), 'utf8');
-  expect(text).toContain('| role | task |');
+  expect(text).toContain('**You need:**');
 });
 
 test('the overview lists every runbook, and test/README.md the reason for each kind of skipped block', () => {

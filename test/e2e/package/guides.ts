@@ -35,9 +35,9 @@ export function followGuides(results: Results, folder: Folder, tarball: string):
     }),
     results.check('add-a-tenant.md adds a tenant, and its test passes', async () => {
       const [create, check] = blocksOf('guides/add-a-tenant.md', 'console').map(scriptOf);
-      const [tenant, , test] = blocksOf('guides/add-a-tenant.md', 'ts');
+      const [secret, test] = blocksOf('guides/add-a-tenant.md', 'ts');
       await folder.run(create!);
-      folder.write('tenants/parcels.ts', tenant!);
+      folder.replace('tenants/parcels.ts', 'api.deliver(', `${secret}api.deliver(`);
       folder.write('test/parcels.test.ts', test!);
       const output = await folder.run(`${check}npm test`);
       assert.match(output, /Tests: +4 passed/);
