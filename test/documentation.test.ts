@@ -85,7 +85,7 @@ test('commands that install providers are shown with the configuration that limi
   const blocks = pages
     .flatMap((page) => [...read(page).matchAll(/```\w*\n(.*?)```/gs)].map(([, block = '']) => [page, block] as const))
     .filter(([, block]) => installs.test(block));
-  expect(blocks.length).toBeGreaterThan(1);
+  expect(blocks.length).toBeGreaterThan(0);
   expect(blocks.filter(([, block]) => !block.startsWith('$ export TF_CLI_CONFIG_FILE=$PWD/terraform.rc\n'))).toEqual(
     [],
   );

@@ -57,7 +57,7 @@ export function addOperateCommands(program: Command): void {
   command(
     program,
     'rotation',
-    'show class, age and maximum age of every secret; exit with 1 if one is overdue, incomplete or deleted',
+    'show class, age and maximum age of every secret; exit with 1 if one is overdue, incomplete or deleted, or cannot be checked',
     'rotation prod',
   )
     .summary('show the age of every secret')

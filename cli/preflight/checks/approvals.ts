@@ -39,7 +39,7 @@ export const approvals: Check = {
     if (enterprisePlans.includes(plan)) return ok(`${owner.login} has GitHub Enterprise Cloud`);
     return (production ? failure : warning)(
       `${name} is private, and the plan ${plan} cannot enforce approvals`,
-      'move the repository to GitHub Enterprise Cloud, or leave this environment out of STRONGROOM_ENVIRONMENTS and remove its logins.github',
+      "move the repository to GitHub Enterprise Cloud, or leave this environment out of STRONGROOM_ENVIRONMENTS and replace its logins.github by a role in logins.roleArns['ci-plan']",
     );
   },
 };

@@ -14,7 +14,7 @@ const aDescription = z.strictObject({ description: notEmpty });
  * A first password for Redis, for which the CDKTF binding of the provider has no write-only argument. Terraform's state contains it, so use it for
  * this account alone. Vault changes it in the same apply.
  *
- * Plans need no password. The first apply fails without `TF_VAR_<name>`, because Vault cannot log in with the default.
+ * Reviews need no password. The first apply and its plan need `TF_VAR_<name>`, because Vault cannot log in with the default.
  *
  * @example
  * const bootstrapPassword = new ThrowAwayPassword(scope, 'carts_password', { description: 'First password of vault' });
