@@ -75,6 +75,12 @@ test('every page that the code names exists', () => {
   expect([...named].filter((page) => !pages.includes(page))).toEqual([]);
 });
 
+test('every section that a message names exists', () => {
+  const args = ['grep', '-ohE', '"[A-Z][^"]+" in docs/[a-z/-]+\\.md', '--', ':!test', ':!*.md'];
+  const named = [...execFileSync('git', args, { cwd: root, encoding: 'utf8' }).matchAll(/"(.+)" in (.+)/g)];
+  expect(named.filter(([, heading, page]) => !read(page!).includes(`# ${heading}\n`))).toEqual([]);
+});
+
 test('the manual has no IDs of requirements, and no numbers of issues', () => {
   const manual = pages.filter((page) => !page.startsWith('test/'));
   expect(manual.filter((page) => /\b(EC|SD)-[A-Z\d]+-\d|§|\/(issues|pull)\/\d/.test(read(page)))).toEqual([]);

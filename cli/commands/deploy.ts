@@ -166,7 +166,7 @@ function addPipelineCommands(program: Command): void {
   command(
     ci,
     'vulnerabilities',
-    'scan all images of the stacks that synth has written, and keep one issue open while one has findings, or cannot be scanned',
+    "scan the images of the stacks that synth has written, except tenants' images in the account's ECR, and keep one issue open while one has findings, or cannot be scanned",
     'ci vulnerabilities',
   ).action(async () => (await import('../ci/vulnerabilities')).reportVulnerabilities());
 }

@@ -7,6 +7,7 @@ import { awsAccess, awsRefusal } from '../../clients/aws';
 import { findCluster, type KubernetesObject, kubectlOf, trueCondition } from '../../clients/kubectl';
 import { chartsOf } from '../../list';
 import { counted } from '../../output';
+import { restoreRelease } from '../../release-drift';
 import { type Check, daysUntil } from '../check';
 
 export const cluster: Check = {
@@ -158,10 +159,8 @@ export const releases: Check = {
     }
     const { name } = environment;
     if (differences.length > 0) {
-      const fix = vault
-        ? `run: npx strongroom apply ${name}`
-        : `deploy the stacks ${name}-platform and ${name}-vault-server, then run: npx strongroom roll ${name}`;
-      return warning(differences.join(', '), fix);
+      const roll = vault ? '' : `; then run: npx strongroom roll ${name}`;
+      return warning(differences.join(', '), `run: npx strongroom apply ${name}; ${restoreRelease}${roll}`);
     }
     return ok(`${counted(expected.length, 'chart')} and the image of ${counted(pods.items.length, 'pod')}`);
   },

@@ -4,6 +4,7 @@ import { UserError } from '../../../constructs/user-error';
 import { readAutopilot } from '../../clients/autopilot';
 import { connect, reach } from '../../clients/vault-connection';
 import { counted } from '../../output';
+import { restoreRelease } from '../../release-drift';
 import { compareVersions } from '../../version';
 import type { Check } from '../check';
 
@@ -46,7 +47,7 @@ export const vaultVersion: Check = {
     return warning(
       `runs ${version}, but the program has ${tag}`,
       difference < 0
-        ? `deploy the stack ${name}-vault-server, then run: npx strongroom roll ${name}`
+        ? `deploy the stack ${name}-vault-server; ${restoreRelease}; then run: npx strongroom roll ${name}`
         : `set versions.images.vault to '${version}'; an older Vault may not be able to read its data`,
     );
   },

@@ -2,6 +2,7 @@ import { dirname } from 'node:path/posix';
 import { failure, ok, warning } from '../../../checks/compliance/finding';
 import { admittedObjects, approvedFolder, refusedObjects } from '../../../checks/scans/admission-examples';
 import { admissionRules } from '../../../constructs/platform/admission-rules';
+import { restoreRelease } from '../../release-drift';
 import type { SecurityTest } from '../test-cluster';
 
 export const admission: SecurityTest = {
@@ -40,7 +41,7 @@ export const admission: SecurityTest = {
     }
     const { refusal } = await submit(admittedObjects[0]!);
     if (refusal) problems.push(`a compliant pod is refused (${refusal})`);
-    const fix = `see kubectl -n gatekeeper-system get pods, and kubectl get constraints; the stack ${name}-admission creates them`;
+    const fix = `see kubectl -n gatekeeper-system get pods, and kubectl get constraints; the stack ${name}-admission creates them; ${restoreRelease}`;
     if (problems.length > 0) return failure(problems.join(', '), fix);
     return ok(`Gatekeeper refuses ${refused.gatekeeper} bad examples, and the API server ${refused.apiServer}`);
   },

@@ -60,7 +60,8 @@ export const connections: SecurityTest = {
       });
       problems.push(...(await Promise.all(tried)).flat());
     }
-    const fix = `deploy the stack ${environment.name}-platform, and look for policies of others: kubectl get networkpolicies -A`;
+    const parts = environment.existing.vault ? 'platform' : 'platform vault-server';
+    const fix = `run npx strongroom apply ${environment.name} ${parts}, and look for policies of others: kubectl get networkpolicies -A`;
     if (problems.length > 0) return failure(problems.join(', '), fix);
     return ok(
       `closed to other namespaces: ${[homeNamespace(environment), ...Object.keys(environment.namespaces)].join(', ')}`,

@@ -1,6 +1,7 @@
 import { failure, ok, warning } from '../../../checks/compliance/finding';
 import { platform } from '../../../stacks/names';
 import type { KubernetesObject } from '../../clients/kubectl';
+import { restoreRelease } from '../../release-drift';
 import type { SecurityTest } from '../test-cluster';
 
 type Pod = KubernetesObject & { readonly spec: { readonly nodeName: string } };
@@ -25,7 +26,10 @@ export const drain: SecurityTest = {
     const keepsQuorum = ({ status }: Budget) =>
       status.expectedPods === vault.nodes && status.desiredHealthy > vault.nodes / 2;
     if (!(await list<Budget>('poddisruptionbudgets')).some(keepsQuorum)) {
-      return failure('no disruption budget keeps a quorum of Vault', `deploy the stack ${name}-vault-server`);
+      return failure(
+        'no disruption budget keeps a quorum of Vault',
+        `deploy the stack ${name}-vault-server; ${restoreRelease}`,
+      );
     }
     const options = ['--dry-run=server', '--ignore-daemonsets', '--delete-emptydir-data', '--timeout=20s'];
     return kubectl.run('drain', node, ...options).then(

@@ -143,3 +143,15 @@ test.each<[string, readonly object[], string, string]>([
   });
   expect(await run(releases, '2026-11-22', stacks)).toMatchObject({ verdict, found: expect.stringContaining(found) });
 });
+
+test('releases: the advice covers all stacks, and changes that an apply does not undo', async () => {
+  await make('1.35');
+  fakeKubectl({
+    'config view': kubeConfig(ENDPOINT),
+    'get deployments,statefulsets,services': [{ items: [] }],
+    'get pods': [{ items: [] }],
+  });
+  expect(await run(releases, '2026-11-22', stacks)).toMatchObject({
+    fix: expect.stringMatching(/strongroom apply \w+; .*"Restore a Helm release".*strongroom roll/),
+  });
+});
