@@ -11,6 +11,7 @@ import { offeredType, personaRole, rolesInstead } from './proposed-names';
 import { parseEnvironment } from './read-environment';
 import { inCommon } from './relations/sharing';
 import { keyOfTag } from './schema/tags';
+import { kubernetesVersions } from './versions';
 
 const sizes = {
   small: {
@@ -142,6 +143,8 @@ function inputFrom(answers: Answers, costCentreTag: string): EnvironmentInput {
     ...(size === 'production' && { production: true }),
     network: { cidr, nat },
     cluster: {
+      // The default stays behind, so that no deployed cluster is upgraded with Strongroom.
+      kubernetesVersion: kubernetesVersions.at(-1)!,
       nodeGroups: { general: { instanceTypes: [offeredType(instanceType, region)], ...nodes, perZone: true } },
     },
     ...(recoveryRegion !== undefined && { seal: { recoveryRegion } }),

@@ -24,6 +24,7 @@ export interface KubernetesRelease {
   readonly autoscaler: Image;
 }
 
+/** From the oldest to the newest. */
 export const kubernetesVersions = ['1.35', '1.36'] as const;
 
 const autoscaler = (tag: string): Image => ({ repository: 'registry.k8s.io/autoscaling/cluster-autoscaler', tag });

@@ -8,6 +8,7 @@ import { environmentSource, exampleMark } from '../../cli/source-text';
 import { newEnvironment } from '../../config/new-environment';
 import { placeholdersIn, refusePlaceholders } from '../../config/placeholders';
 import { readEnvironments } from '../../config/project';
+import { kubernetesVersions } from '../../config/versions';
 import { synthesize } from '../../synth/synthesize';
 import { example } from '../example/project';
 import { smallEnvironment } from '../stacks/small-project';
@@ -28,6 +29,7 @@ test.each([
     const { input } = newEnvironment(await completed({ ...given, size, logins }, example), example);
     const written = new Function(`return ${environmentSource(input).split('fresh = ')[1]!.split(' satisfies')[0]}`)();
     expect(written.sharesWith).toBeUndefined();
+    expect(written.cluster.kubernetesVersion).toBe(kubernetesVersions.at(-1));
     const environments = readEnvironments([...example.environments, written], example);
     expect(environments.at(-1)).toMatchObject({
       account: given.account,

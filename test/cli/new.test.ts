@@ -6,6 +6,7 @@ import { createProject } from '../../cli/new/new';
 import { exampleMark } from '../../cli/source-text';
 import { writeAll } from '../../cli/write-all';
 import { placeholdersIn } from '../../config/placeholders';
+import { kubernetesVersions } from '../../config/versions';
 import { UserError } from '../../constructs/user-error';
 import { inFolder, loadProject } from '../../synth/load-project';
 import { contentsOf, emptyFolder, linkPackages, packed, runNew } from './new-project';
@@ -43,6 +44,10 @@ describe('without answers', () => {
     expect([name, strongroom]).toEqual(['acme-platform', `file:${packed.path}`]);
     expect(Object.keys(others)).toEqual(expect.arrayContaining(Object.keys(packed.manifest.peerDependencies)));
     expect(Object.values<string>(others).filter((version) => !/^\d+\.\d+\.\d+$/.test(version))).toEqual([]);
+  });
+
+  test('its environment names the newest version of Kubernetes', () => {
+    expect(contentsOf(root)['environments/dev.ts']).toContain(`kubernetesVersion: '${kubernetesVersions.at(-1)}'`);
   });
 
   test('each value that bootstrap refuses is marked in its file', () => {
