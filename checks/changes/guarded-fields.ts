@@ -13,9 +13,14 @@ const applyGuarded = ({ name, seal }: Environment, stacks: string) =>
 const bootstrap = ({ name }: Environment) =>
   `Approve the change. Before you merge it, run this as an administrator: npx strongroom bootstrap ${name}`;
 
-const sealSteps = (environment: Environment) => [
+const recoverySteps = (environment: Environment) => [
   bootstrap(environment),
   `Then, ${guardOf(environment.seal.breakGlassRoleArn)}: npx strongroom apply ${environment.name} seal`,
+  ...(environment.recovery
+    ? [
+        `If Vault is initialized, update the login of the holders, as break-glass: npx strongroom apply ${environment.name} vault`,
+      ]
+    : []),
 ];
 
 const retention = (name: string, value: FixedField['value'], allows?: FixedField['allows']): FixedField => ({
@@ -95,7 +100,7 @@ export const guardedFields: readonly FixedField[] = [
     covers: /^seal\/recovery-shares\//,
     why: 'Vault would keep its old shares, and CI cannot change who reads them.',
     steps: (environment) => [
-      ...sealSteps(environment),
+      ...recoverySteps(environment),
       ...(environment.recovery
         ? [`If Vault is initialized, replace the shares: npx strongroom recovery rotate ${environment.name}`]
         : []),
@@ -116,7 +121,7 @@ export const guardedFields: readonly FixedField[] = [
       return Object.entries(now ?? {}).every(([name, role]) => (was.get(name) ?? role) === role);
     },
     why: 'CI cannot change who reads and writes the recovery shares.',
-    steps: sealSteps,
+    steps: recoverySteps,
   },
   {
     name: 'logins.github',

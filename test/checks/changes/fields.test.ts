@@ -91,6 +91,13 @@ test.each<readonly [now: Change, before: Change]>([
   expect(refusalsOf(now, before)).toEqual([]);
 });
 
+test('new holders and their new roles get their login to Vault, before any share is replaced', () => {
+  const commands = (now: Change) => refusalsOf(now)[0]!.steps.map((step) => step.split('npx strongroom ')[1]);
+  const applies = ['bootstrap qa', 'apply qa seal', 'apply qa vault'];
+  expect(commands({ 'recovery.holders.eve': key('90AB') })).toEqual([...applies, 'recovery rotate qa']);
+  expect(commands({ 'roles.shareHolder': 'holders/{holder}' })).toEqual(applies);
+});
+
 test('a field is compared only if the record has it, and the environment has its stack', () => {
   const change = { 'cluster.serviceCidr': '172.21.0.0/16' };
   expect(refusalsOf(change, {}, ['vault'])).toEqual([]);
