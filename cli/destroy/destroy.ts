@@ -154,7 +154,7 @@ function announcement(
   const kept = Array.from(whatIsKept(environment, gone), ({ until, what }) => [until, what]);
   const snapshots = locked && [
     day(locked),
-    'locked snapshots and audit logs, with their buckets and the Terraform states',
+    `locked snapshots${environment.backup ? ', backups' : ''} and audit logs, with their buckets and the Terraform states`,
   ];
   const all = [...(snapshots ? [snapshots] : []), ...kept, ...keptInExistingParts(environment, deployed)];
   return [

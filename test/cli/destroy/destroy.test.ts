@@ -123,6 +123,16 @@ test('the network and the states stay while the VPC is in use, and a second run 
   expect(stacksWith('destroy')).toEqual(['local-cluster', 'local-network', 'work']);
 });
 
+test('the announcement names each kind of locked objects that stay', async () => {
+  const object = `<Contents><Key>a</Key><LastModified>${new Date().toISOString()}</LastModified></Contents>`;
+  const listings = stacks
+    .find(({ name }) => name === 'dev-snapshots')!
+    .resources('aws_s3_bucket')
+    .map(({ config }) => [`GET /${config['bucket']}`, { body: `<ListBucketResult>${object}</ListBucketResult>` }]);
+  answers = { ...statesOf('dev', 'snapshots'), ...caller('333344445555', 'admin'), ...Object.fromEntries(listings) };
+  expect((await destroy('dev')).stderr).toContain('locked snapshots, backups and audit logs');
+});
+
 test('an environment without a state is not deployed', async () => {
   answers = { ...statesOf('local'), ...caller('123456789012', 'admin') };
   expect(await destroy('local', '--yes')).toMatchObject({ status: 0, stdout: expect.stringContaining('not deployed') });
