@@ -136,7 +136,8 @@ export class Ecommerce extends Construct {
       new Deployment(app, {
         ...application(props, `ecommerce/${app.deployment}:v1.2.0`),
         env: { DB_HOST: databases.address.host, DB_NAME: 'ecommerce' },
-        callsVault: app === admin,
+        // They use transit keys, or get their own database users. The others have only deliveries.
+        callsVault: [user, payment, admin].includes(app),
       });
     }
     const env = { DB_USERNAME: 'username', DB_PASSWORD: 'password' } as const;

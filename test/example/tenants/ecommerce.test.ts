@@ -1,4 +1,6 @@
+import { TerraformStack, Testing } from 'cdktf';
 import type { TenantProps } from '../../../config/tenant';
+import { Deployment } from '../../../constructs/delivery/deployment';
 import { Acl } from '../../../constructs/vault/acl/acl';
 import { parse } from '../../../constructs/vault/acl/parse';
 import { Ecommerce } from '../../../tenants/ecommerce';
@@ -284,4 +286,15 @@ test('no policy has a wildcard (EC 13)', () => {
   for (const { policy } of ecommerce({ ...dev, databases }).resources('vault_policy')) {
     expect(String(policy)).not.toContain('*');
   }
+});
+
+test('only services that use transit keys, or get their own database users, log in from their pods', () => {
+  const applications = { namespaces: ['ecommerce'], agentImage: 'docker.io/hashicorp/vault:2.0.4' };
+  const { node } = new Ecommerce(new TerraformStack(Testing.app(), 'shop'), { ...staging, applications });
+  const callers = node.findAll().filter((one) => one instanceof Deployment && one.callsVault);
+  expect(callers.map((one) => one.node.scope!.node.id)).toEqual([
+    'ecommerce-user-service',
+    'ecommerce-payment-service',
+    'ecommerce-admin-service',
+  ]);
 });
