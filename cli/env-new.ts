@@ -35,7 +35,7 @@ export async function createEnvironment(
   stacksWithoutFindings(project, input.name);
 
   console.log(`Wrote ${writeEnvironment(input, project.root).join(' and ')}. The stacks have no findings.`);
-  const generated = `Updated ${refreshGeneratedFiles(project).join(', ')}.`;
+  const generated = `Updated ${refreshGeneratedFiles(project, input.name).join(', ')}.`;
   noteUndeployed(project.root, input.name);
   console.log(
     [generated, ...notes(input, environment, before, given)].flatMap((text) => paragraph('', text)).join('\n'),

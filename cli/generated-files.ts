@@ -1,5 +1,5 @@
 import { refusalsSince } from '../checks/changes/refusals';
-import { exceptUndeployed } from '../checks/changes/undeployed';
+import { exceptUndeployed, stillUndeployable } from '../checks/changes/undeployed';
 import { checkStacks } from '../checks/guardrails/check';
 import type { Project } from '../config/project';
 import { UserError } from '../constructs/user-error';
@@ -22,9 +22,14 @@ const kinds = [manifests, checkovWaivers, accessPages, addressRecord, pipelines,
  * Returns all files that commands write and a project commits. It neither reads nor writes the project's folder.
  *
  * @param stacks Of all environments.
+ * @param undeployable Names of the environments that cannot have been deployed. @default - none
  */
-export function generatedFiles(project: Project, stacks: readonly SynthesizedStack[]): GeneratedFiles {
-  return filesOf(kinds, project, stacks);
+export function generatedFiles(
+  project: Project,
+  stacks: readonly SynthesizedStack[],
+  undeployable?: readonly string[],
+): GeneratedFiles {
+  return filesOf(kinds, project, stacks, undeployable);
 }
 
 /** Returns the generated files below `root` that are missing, different, or no longer needed. */
@@ -47,18 +52,20 @@ export function writeGeneratedFiles(root: string, files: GeneratedFiles): readon
 /**
  * Synthesizes a project, brings its generated files up to date, and returns the paths that it has written or deleted.
  *
+ * @param added Name of an environment that the command has created. @default - none
  * @throws UserError if a guardrail has a finding, a change is refused, or a file of the user is in the way. Nothing is
  *   written then.
  */
-export function refreshGeneratedFiles(project: Project): readonly string[] {
+export function refreshGeneratedFiles(project: Project, added?: string): readonly string[] {
   const { stacks } = synthesize({ project });
-  const refusals = refusalsSince(readRecord(project.root), project.environments, stacks);
+  const record = readRecord(project.root);
+  const refusals = refusalsSince(record, project.environments, stacks);
   const reason =
     (checkStacks(stacks, project).findings.length > 0 && 'a guardrail has a finding') ||
     (exceptUndeployed(project.root, refusals).length > 0 && 'a change is refused');
   if (reason)
     throw new UserError(`The generated files were not updated, because ${reason}. Run npx strongroom check --write.`);
-  return writeGeneratedFiles(project.root, generatedFiles(project, stacks));
+  return writeGeneratedFiles(project.root, generatedFiles(project, stacks, stillUndeployable(record, project, added)));
 }
 
 /**
@@ -71,6 +78,6 @@ export function writeSynthesizedFiles(project: Project, stacks: readonly Synthes
   writeFiles(project.root, staleFiles(project.root, filesOf(some, project, stacks), some));
 }
 
-function filesOf(some: readonly FileKind[], project: Project, stacks: readonly SynthesizedStack[]): GeneratedFiles {
-  return new Map(some.flatMap((kind) => kind.files(project, stacks)));
+function filesOf(some: readonly FileKind[], ...sources: Parameters<FileKind['files']>): GeneratedFiles {
+  return new Map(some.flatMap((kind) => kind.files(...sources)));
 }

@@ -39,6 +39,8 @@ const hasExample = (value: unknown): boolean =>
 const holdersOf = ({ recovery }: Environment, field: 'fingerprint' | 'readerRoleArn') =>
   Object.fromEntries(Object.entries(recovery?.holders ?? {}).map(([name, holder]) => [name, holder[field] ?? null]));
 
+const namesIn = (recovery: unknown) => Object.keys((recovery as { holders?: object } | null)?.holders ?? {});
+
 export const guardedFields: readonly FixedField[] = [
   {
     name: 'production',
@@ -96,7 +98,8 @@ export const guardedFields: readonly FixedField[] = [
         threshold: environment.recovery.threshold,
         holders: holdersOf(environment, 'fingerprint'),
       },
-    allows: (before) => hasExample(before),
+    // Without one of its holders, an apply would also delete the secret of that share.
+    allows: (before, now) => hasExample(before) && namesIn(before).every((name) => namesIn(now).includes(name)),
     covers: /^seal\/recovery-shares\//,
     why: 'Vault would keep its old shares, and CI cannot change who reads them.',
     steps: (environment) => [

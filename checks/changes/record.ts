@@ -9,13 +9,26 @@ import { fixedArguments } from './fixed-arguments';
 import { fixedFields } from './fixed-fields';
 import { sourcesOf } from './secret-sources';
 
-/** Returns what the next change of the program is compared with. It leaves out disposable environments, which have nothing to lose. */
-export function recordOf(environments: readonly Environment[], stacks: readonly SynthesizedStack[]): ProjectRecord {
+/**
+ * Returns what the next change of the program is compared with. It leaves out disposable environments, which have nothing to lose.
+ *
+ * @param undeployable Names of the environments that cannot have been deployed. Their next change needs no approval. @default - none
+ */
+export function recordOf(
+  environments: readonly Environment[],
+  stacks: readonly SynthesizedStack[],
+  undeployable: readonly string[] = [],
+): ProjectRecord {
   const kept = environments.filter(({ disposable }) => !disposable);
   const stacksOf = (name: string) =>
     stacks.filter((stack) => stack.environment.name === name && stack.allResources().length > 0);
   return {
-    fields: sorted(kept.map((one) => [one.name, fieldsOf(one)])),
+    fields: sorted(
+      kept.map((one) => [
+        one.name,
+        { ...(undeployable.includes(one.name) && { undeployable: true }), ...fieldsOf(one) },
+      ]),
+    ),
     environments: sorted(
       kept.map(({ name }) => [name, sorted(stacksOf(name).map((stack) => [stack.part, resourcesOf(stack)]))]),
     ),

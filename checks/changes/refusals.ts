@@ -8,6 +8,7 @@ import { fixedFields } from './fixed-fields';
 import { fieldsOf } from './record';
 import type { Refusal } from './refusal';
 import { stackRemovalSteps } from './steps';
+import { wasUndeployable } from './undeployed';
 
 /**
  * Returns the changes since a record that an apply would not complete.
@@ -22,8 +23,7 @@ export function refusalsSince(
   return Object.entries(record.environments).flatMap(([name, parts]): readonly Refusal[] => {
     const environment = environments.find((one) => one.name === name);
     const fields = record.fields[name] ?? {};
-    // Nothing can be deployed to the account of an example.
-    if (isExample(String(fields['account'])) && fields['account'] !== environment?.account) return [];
+    if (wasUndeployable(fields, environment)) return [];
     if (!environment) {
       const problem = 'The environment is removed. Nothing would manage its resources, and they would stay.';
       return [{ environment: name, at: name, problem, steps: [`Restore it, and run npx strongroom destroy ${name}`] }];

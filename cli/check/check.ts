@@ -1,5 +1,5 @@
 import { refusalsSince } from '../../checks/changes/refusals';
-import { exceptUndeployed } from '../../checks/changes/undeployed';
+import { exceptUndeployed, stillUndeployable } from '../../checks/changes/undeployed';
 import { checkStacks } from '../../checks/guardrails/check';
 import { UserError } from '../../constructs/user-error';
 import { loadProject } from '../../synth/load-project';
@@ -58,7 +58,7 @@ function checkedStacks(
       synthesized: true,
       findings: checkStacks(stacks, project).findings,
       refusals: exceptUndeployed(project.root, unapproved(refusals, approvals)),
-      stale: staleGeneratedFiles(project.root, generatedFiles(project, stacks)),
+      stale: staleGeneratedFiles(project.root, generatedFiles(project, stacks, stillUndeployable(recorded, project))),
     };
   } catch (failure) {
     return { synthesized: false, findings: [], refusals: [], stale: [], failure };

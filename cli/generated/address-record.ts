@@ -1,23 +1,26 @@
 import { recordOf } from '../../checks/changes/record';
-import { isRecord, recordFile } from '../../synth/record';
+import { isRecord, type ProjectRecord, recordFile } from '../../synth/record';
 import { type FileKind, mark } from './file-kind';
 
 /** What the synthesis compares the next change with. */
 export const addressRecord: FileKind = {
   places: [recordFile],
-  files: ({ environments }, stacks) => {
-    const note = `${mark} The synthesis compares the program with it, and refuses changes that an apply cannot complete.`;
-    const { fields, environments: resources } = recordOf(environments, stacks);
-    const members = [
-      `"//": ${JSON.stringify(note)}`,
-      '"version": 2',
-      `"fields": ${linesOf(fields, 2, '  ')}`,
-      `"environments": ${linesOf(resources, 3, '  ')}`,
-    ];
-    return [[recordFile, `{\n  ${members.join(',\n  ')}\n}\n`]];
-  },
+  files: ({ environments }, stacks, undeployable) => [
+    [recordFile, recordText(recordOf(environments, stacks, undeployable))],
+  ],
   isMarked: isRecord,
 };
+
+export function recordText({ fields, environments }: ProjectRecord): string {
+  const note = `${mark} The synthesis compares the program with it, and refuses changes that an apply cannot complete.`;
+  const members = [
+    `"//": ${JSON.stringify(note)}`,
+    '"version": 2',
+    `"fields": ${linesOf(fields, 2, '  ')}`,
+    `"environments": ${linesOf(environments, 3, '  ')}`,
+  ];
+  return `{\n  ${members.join(',\n  ')}\n}\n`;
+}
 
 /** Writes JSON with one line for each value at a depth, so that Git merges changes of different resources. */
 function linesOf(value: unknown, depth: number, indent: string): string {

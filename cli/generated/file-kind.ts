@@ -8,8 +8,15 @@ export const mark = 'Written by `npx strongroom check --write`.';
 export interface FileKind {
   /** Files and folders in which files of this kind can be. Files of the user can be there too. */
   readonly places: readonly string[];
-  /** @param stacks Of all environments. */
-  files(project: Project, stacks: readonly SynthesizedStack[]): readonly (readonly [path: string, text: string])[];
+  /**
+   * @param stacks Of all environments.
+   * @param undeployable Names of the environments that cannot have been deployed. @default - none
+   */
+  files(
+    project: Project,
+    stacks: readonly SynthesizedStack[],
+    undeployable?: readonly string[],
+  ): readonly (readonly [path: string, text: string])[];
   /** Whether Strongroom has written a text. Only such files are replaced or deleted. */
   isMarked(text: string): boolean;
   /** Whether a file without the mark is an unchanged one of an earlier version. It can be replaced. @default - none is */

@@ -1,6 +1,7 @@
 import { basename, relative, resolve } from 'node:path';
+import { stillUndeployable } from '../../checks/changes/undeployed';
 import { libraryRoot } from '../../config/library';
-import { recordFile } from '../../synth/record';
+import { readRecord, recordFile } from '../../synth/record';
 import { noteUndeployed } from '../../synth/undeployed';
 import { stacksWithoutFindings, withNewDraft } from '../draft';
 import { podLogsNote } from '../env-files';
@@ -37,7 +38,13 @@ export async function createProject(
   const name = packageName(root);
   const sources = projectFiles(name, answers);
   refuseTaken(root, sources);
-  const generated = withNewDraft(sources, (draft) => generatedFiles(draft, stacksWithoutFindings(draft, answers.name)));
+  const generated = withNewDraft(sources, (draft) =>
+    generatedFiles(
+      draft,
+      stacksWithoutFindings(draft, answers.name),
+      stillUndeployable(readRecord(root), draft, answers.name),
+    ),
+  );
   const library = await packed();
 
   const { files, notes } = besideExisting(root, own, sources);

@@ -98,6 +98,11 @@ test('new holders and their new roles get their login to Vault, before any share
   expect(commands({ 'roles.shareHolder': 'holders/{holder}' })).toEqual(applies);
 });
 
+test('in an environment that may be deployed, a removed example holder is refused like any other', () => {
+  const before = { 'recovery.holders': { ...qa.recovery.holders, eve: key('A1A1') } };
+  expect(refusalsOf({ 'recovery.holders': qa.recovery.holders }, before).map(({ at }) => at)).toEqual(['qa/recovery']);
+});
+
 test('a field is compared only if the record has it, and the environment has its stack', () => {
   const change = { 'cluster.serviceCidr': '172.21.0.0/16' };
   expect(refusalsOf(change, {}, ['vault'])).toEqual([]);

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { posix } from 'node:path';
 import { load } from 'js-yaml';
 import { refusalsSince } from '../../../checks/changes/refusals';
+import { stillUndeployable } from '../../../checks/changes/undeployed';
 import { alertPages } from '../../../cli/generated/alert-pages';
 import { pipelines } from '../../../cli/generated/pipelines';
 import {
@@ -18,7 +19,7 @@ import { example } from '../../example/project';
 import { config, Folder, smallProject } from './small-project';
 
 const { stacks } = synthesizeAll();
-const files = generatedFiles(example, stacks);
+const files = generatedFiles(example, stacks, stillUndeployable(readRecord(example.root), example));
 /** The example, as a team would have it: outside Strongroom's folder. */
 const team: Project = { ...example, root: '/acme' };
 const pipelinesOf = (project: Project) => new Map(pipelines.files(project, []));
