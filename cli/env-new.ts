@@ -61,6 +61,7 @@ function notes(
   const copied = given.costCentre === undefined && costCentreOf(before.environments);
   return [
     copied && `The cost centre is '${copied.value}', as in ${copied.of}.`,
+    given.size === undefined && !production && 'The rules for production do not apply. They need --size production.',
     production &&
       !seal.recoveryRegion &&
       `There is no recovery region. If ${environment.region} is lost, so are the unseal key and all snapshots. To keep copies, set seal.recoveryRegion in environments/${name}.ts.`,

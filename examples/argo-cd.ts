@@ -13,7 +13,8 @@ export class ParcelsInGit extends Construct {
       serviceAccount: 'tracker',
       argoApplication: 'tracker',
     });
-    carriers.deliver(tracker, { as: 'carriers', by: new SecretStore(tracker), onChange: 'reloads-itself' });
+    const store = new SecretStore(tracker);
+    carriers.deliver(tracker, { as: 'carriers', by: store, onChange: 'reloads-itself' });
     new Deployment(tracker, { image: 'registry.example.org/tracker:1.0.0', port: 8080 });
   }
 }

@@ -169,6 +169,16 @@ describe('the environment in docs/guides/add-an-environment.md', () => {
   const page = read('docs/guides/add-an-environment.md');
   const qa = new Function(`return ${/export const qa = (.*?) satisfies/s.exec(page)![1]}`)();
 
+  test('gets a recovery environment by the fields on that page', () => {
+    const fields = new Function(`return {${/```ts\n(name: 'dr'.*?)```/s.exec(page)![1]}}`)();
+    const primary = { ...qa, name: 'prod', seal: { recoveryRegion: fields.region } };
+    const { recovery: _, ...copy } = primary;
+    const dr = loadEnvironments([primary, { ...copy, ...fields }]).at(-1)!;
+    const { stacks } = synthesizeApp([dr], (app) => addStacks(app, dr, example));
+    const [key] = stacks.find(({ part }) => part === 'seal')!.data('aws_kms_key');
+    expect(key!.config['key_id']).toBe('alias/strongroom-prod-unseal');
+  });
+
   test('can be synthesized beside those of this repository, but not deployed before its example values are replaced', () => {
     const environment = loadEnvironments([staging, prod, qa]).at(-1)!;
     const { stacks } = synthesizeApp([environment], (app) => addStacks(app, environment, example));

@@ -135,6 +135,8 @@ test('in a subfolder of a project, env new and synth write into its root: format
     );
     expect(run(...second, '--recovery-region', 'eu-west-1', '--yes').stdout).not.toContain('no recovery region');
     expect(read('environments/acme-dev.ts')).toContain("sharesWith: { 'acme-prod': ['holders'] }");
+    expect(stdout).not.toContain('--size production');
+    expect(run('live', '--account', '987654321077').stdout).toContain('They need --size production.');
   } finally {
     rmSync(root, { recursive: true });
   }
