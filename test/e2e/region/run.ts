@@ -7,7 +7,7 @@ import type { Results } from '../results';
 import { secretOperations } from '../secret-operations';
 import { clusterAccess } from './cluster-access';
 import { databases } from './databases';
-import { disasterRecovery } from './disaster-recovery';
+import { disasterRecovery, restoreIntoEmptyNodes } from './disaster-recovery';
 import { ecommerce } from './ecommerce';
 import { gitops } from './gitops';
 import { kgc } from './kgc';
@@ -61,5 +61,6 @@ function checks(run: RegionRun, results: Results): ListrTask[] {
     ]),
     results.phase('Reviewed change', () => reviewedGrant(run, results, logins)),
     results.phase('Scans', () => scans(run, results)),
+    restoreIntoEmptyNodes(run, results),
   ];
 }
