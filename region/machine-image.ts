@@ -13,9 +13,15 @@ const prefix = 'machine-image-';
  * region, and replaces the one before.
  *
  * @param archives Files of container images, whose names change with their contents.
- * @returns its folder.
+ * @returns the folder of this region's own copy, because a region with other images deletes the cached one.
  */
 export async function machineImage(archives: readonly string[]): Promise<string> {
+  const copy = join(regionFolder, 'containerd');
+  await copyMachineImage(await cachedImage(archives), copy);
+  return copy;
+}
+
+async function cachedImage(archives: readonly string[]): Promise<string> {
   const hash = createHash('sha256')
     .update(archives.map((file) => basename(file)).join())
     .digest('hex');
@@ -38,7 +44,7 @@ export async function machineImage(archives: readonly string[]): Promise<string>
   return image;
 }
 
-/** Gives a node a copy. Files of images never change, so the copy has links to them, and files of its own for its databases. */
+/** Copies the image. Files of images never change, so the copy has links to them, and files of its own for its databases. */
 export async function copyMachineImage(image: string, to: string): Promise<void> {
   await finish(['cp', '--archive', '--link', image, to], () => {});
   for (const database of ['metadata.v1.bolt/meta.db', 'snapshotter.v1.overlayfs/metadata.db']) {
