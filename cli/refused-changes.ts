@@ -23,7 +23,8 @@ export function refuseChanges(project: Project, stacks: readonly SynthesizedStac
   if (refusals.length > 0) {
     throw new UserError([`Nothing was changed. Compared with ${recordFile}:`, ...refusalLines(refusals)].join('\n'));
   }
-  const known = new Set(holdersIn(recordDeployable(record, project, stacks)));
+  const updated = recordDeployable(record, project, stacks);
+  const known = new Set(holdersIn(updated));
   if (holdersIn(recordOf(environments, stacks)).every((one) => known.has(one))) return;
   console.error(
     `${recordFile} lacks resources that hold data, so their next change is not checked. Run npx strongroom check --write.`,

@@ -36,11 +36,11 @@ export function stillUndeployable(
   { environments, organization }: Project,
   added?: string,
 ): readonly string[] {
-  const wasSo = (one: Environment) =>
+  const neverDeployed = (one: Environment) =>
     Object.hasOwn(record.environments, one.name)
       ? wasUndeployable(record.fields[one.name] ?? {}, one)
       : one.name === added;
   // Every apply needs the state bucket, and `bootstrap` refuses to create it while there is an example value.
-  const isSo = (one: Environment) => !one.existing.stateBucket && placeholdersIn(one, organization).length > 0;
-  return environments.filter((one) => wasSo(one) && isSo(one)).map(({ name }) => name);
+  const isBlocked = (one: Environment) => !one.existing.stateBucket && placeholdersIn(one, organization).length > 0;
+  return environments.filter((one) => neverDeployed(one) && isBlocked(one)).map(({ name }) => name);
 }
