@@ -69,15 +69,17 @@ test('the manual of the installed package links only to files of the package', (
   expect(broken).toEqual([]);
 });
 
+/** Matches of an extended regular expression in the code, without tests. Fails if there is none. */
+const inCode = (pattern: string) =>
+  execFileSync('git', ['grep', '-ohE', pattern, '--', ':!test', ':!*.md'], { cwd: root, encoding: 'utf8' });
+
 test('every page that the code names exists', () => {
-  const args = ['grep', '-ohE', 'docs/[a-z/-]+\\.md', '--', ':!test', ':!*.md'];
-  const named = new Set(execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim().split('\n'));
+  const named = new Set(inCode('docs/[a-z/-]+\\.md').trim().split('\n'));
   expect([...named].filter((page) => !pages.includes(page))).toEqual([]);
 });
 
 test('every section that a message names exists', () => {
-  const args = ['grep', '-ohE', '"[A-Z][^"]+" in docs/[a-z/-]+\\.md', '--', ':!test', ':!*.md'];
-  const named = [...execFileSync('git', args, { cwd: root, encoding: 'utf8' }).matchAll(/"(.+)" in (.+)/g)];
+  const named = [...inCode('"[A-Z][^"]+" in docs/[a-z/-]+\\.md').matchAll(/"(.+)" in (.+)/g)];
   expect(named.filter(([, heading, page]) => !read(page!).includes(`# ${heading}\n`))).toEqual([]);
 });
 
@@ -91,7 +93,7 @@ test('commands that install providers are shown with the configuration that limi
   const blocks = pages
     .flatMap((page) => [...read(page).matchAll(/```\w*\n(.*?)```/gs)].map(([, block = '']) => [page, block] as const))
     .filter(([, block]) => installs.test(block));
-  expect(blocks.length).toBeGreaterThan(0);
+  expect(blocks.length).toBeGreaterThan(1);
   expect(blocks.filter(([, block]) => !block.startsWith('$ export TF_CLI_CONFIG_FILE=$PWD/terraform.rc\n'))).toEqual(
     [],
   );
