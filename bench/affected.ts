@@ -6,8 +6,8 @@ import { Child } from '../cli/clients/process';
 import { table } from '../cli/output';
 import type { Review } from '../cli/plan/review';
 import { libraryRoot } from '../config/library';
-import { listen } from '../region/listen';
 import { runProgram } from '../synth/run-program';
+import { startDevVault } from '../test/servers/dev-vault';
 import { emulatedAccount } from './emulated-account';
 
 /**
@@ -118,21 +118,13 @@ async function changedProject(name: string, count: number, variables: NodeJS.Pro
 }
 
 runProgram(async () => {
-  const [aws, free] = [await emulatedAccount(account), await listen()];
-  await free.stop();
+  const [aws, vault] = [await emulatedAccount(account), await startDevVault()];
   writeFileSync(join(folder, 'terraform'), standIn, { mode: 0o755 });
   const variables = {
-    ...{ ...aws.variables, VAULT_ADDR: free.url, VAULT_TOKEN: 'of-this-benchmark', VAULT_CACERT: '' },
+    ...{ ...aws.variables, ...vault.variables, VAULT_CACERT: '' },
     ...{ PATH: `${folder}${delimiter}${process.env['PATH']}`, TERRAFORM_BINARY_NAME: 'terraform' },
   };
-  const vault = new Child({
-    name: 'Vault',
-    command: ['vault', 'server', '-dev', '-dev-no-store-token', `-dev-listen-address=${new URL(free.url).host}`],
-    env: { PATH: process.env['PATH'], VAULT_DEV_ROOT_TOKEN_ID: variables.VAULT_TOKEN },
-    logFile: join(folder, 'vault.log'),
-  });
   try {
-    await vault.untilReady(async () => (await fetch(`${free.url}/v1/sys/health`)).ok, 60);
     const withStates = (parts: readonly string[]) => {
       aws.objects.clear();
       const empty = JSON.stringify({ version: 4, serial: 1, lineage: 'empty', outputs: {}, resources: [] });

@@ -1,15 +1,11 @@
 // Writes constructs/vault/acl/endpoint-table.ts from the OpenAPI document of a dev server. Needs `vault` on the PATH.
-import { spawn } from 'node:child_process';
-import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { paragraph } from '../cli/output';
 import { libraryRoot } from '../config/library';
 import { groupBy } from '../constructs/vault/acl/group-by';
 import { runProgram } from '../synth/run-program';
+import { startDevVault } from '../test/servers/dev-vault';
 
 const engines = ['aws', 'database', 'kv', 'pki', 'ssh', 'transit'];
 const authMethods = ['approle', 'jwt', 'kubernetes', 'userpass'];
@@ -78,39 +74,15 @@ ${lines.join('\n')}
 `;
 }
 
-async function freeAddress(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return `127.0.0.1:${port}`;
-}
-
 runProgram(async () => {
-  const [address, token] = [await freeAddress(), randomUUID()];
-  const vault = spawn('vault', ['server', '-dev', '-dev-no-store-token', `-dev-listen-address=${address}`], {
-    env: { ...process.env, VAULT_DEV_ROOT_TOKEN_ID: token },
-    stdio: 'ignore',
-  });
-  const call = async (path: string, body?: object): Promise<Response> => {
-    const request = {
-      headers: { 'X-Vault-Token': token },
-      ...(body && { method: 'POST', body: JSON.stringify(body) }),
-    };
-    const response = await fetch(`http://${address}/v1/${path}`, request);
-    if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`);
-    return response;
-  };
+  const { root, stop } = await startDevVault();
   try {
-    await once(vault, 'spawn');
-    // The dev server mounts `secret` last.
-    for (let tries = 0; tries < 120 && !(await call('secret/config').catch(() => false)); tries += 1)
-      await setTimeout(500);
-    for (const type of engines) await call(`sys/mounts/${type}`, { type: type === 'kv' ? 'kv-v2' : type });
-    for (const type of authMethods) await call(`sys/auth/${type}`, { type });
-    const openApi = (await (await call('sys/internal/specs/openapi')).json()) as OpenApi;
+    for (const type of engines)
+      await root.expect('POST', `sys/mounts/${type}`, { body: { type: type === 'kv' ? 'kv-v2' : type } });
+    for (const type of authMethods) await root.expect('POST', `sys/auth/${type}`, { body: { type } });
+    const openApi = (await root.expect('GET', 'sys/internal/specs/openapi', { seconds: 120 })) as OpenApi;
     writeFileSync(join(libraryRoot, 'constructs/vault/acl/endpoint-table.ts'), tableOf(openApi));
   } finally {
-    vault.kill();
+    await stop();
   }
 });

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type AwsAnswers, awsStub } from './doctor/aws-stub';
+import { type AwsAnswers, awsStub } from '../servers/aws-stub';
 import { fakeTerraform } from './fake-terraform';
 import { planOf } from './plan/plans';
 import { runProgram, SECRET } from './run-program';

@@ -21,8 +21,8 @@ import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { installProvider, requirements, terraform } from '../changes/lab/terraform';
 import { testUnless } from '../conditions';
 import { hosted, synthesizeOnly } from '../existing-platform';
+import { type AwsAnswers, awsStub } from '../servers/aws-stub';
 import { startDevVault, withoutVault } from '../servers/dev-vault';
-import { type AwsAnswers, awsStub } from './doctor/aws-stub';
 import { runProgram } from './run-program';
 import { useAws } from './use-aws';
 

@@ -1,17 +1,17 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { snapshotStoreStub } from '../servers/aws-stub';
 import { runProgram, SECRET } from './run-program';
-import { awsStub } from './snapshot/aws-stub';
 import { packed, sealKey, snapshotFiles } from './snapshot/sample-archive';
 import { vaultStub } from './vault-stub';
 
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
-let aws: Awaited<ReturnType<typeof awsStub>>;
+let aws: Awaited<ReturnType<typeof snapshotStoreStub>>;
 let vault: Awaited<ReturnType<typeof vaultStub>>;
 
 beforeAll(async () => {
-  aws = await awsStub();
+  aws = await snapshotStoreStub();
   aws.aws.key = { KeyId: sealKey.split('/')[1]!, KeyState: 'Enabled' };
   vault = await vaultStub(({ line }) => {
     if (line.startsWith('GET sys/health')) {

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { generateKey } from 'openpgp';
 import { runProgram } from '../../synth/run-program';
-import { awsStub } from '../cli/snapshot/aws-stub';
 import { metadata, vaultStub } from '../cli/vault-stub';
+import { snapshotStoreStub } from '../servers/aws-stub';
 import { useAws } from '../servers/moto';
 import { listPath, writeList } from './lists';
 import { secretsManagerStub } from './secrets-manager-stub';
@@ -21,7 +21,7 @@ async function snapshots() {
   const { openSnapshot } = load('cli/snapshot/archive', 'operations/snapshots/archive');
   const environments: { name: string }[] = load('environments/index').loadEnvironments();
   const [prod, dr] = ['prod', 'dr'].map((name) => environments.find((one) => one.name === name));
-  const { aws, address, stop } = await awsStub();
+  const { aws, address, stop } = await snapshotStoreStub();
   useAws(address);
   const archive = readFileSync(listPath('snapshot.tar.gz'));
   const store = SnapshotStore.of(prod);

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Entry } from '../../scripts/api/entry';
-import { awsStub } from '../cli/snapshot/aws-stub';
 import { sealKey } from '../cli/snapshot/sample-archive';
 import { metadata, vaultStub } from '../cli/vault-stub';
+import { snapshotStoreStub } from '../servers/aws-stub';
 import { awsVariables } from '../servers/moto';
 import { listPath } from './lists';
 
@@ -46,7 +46,7 @@ export const commands: readonly string[] = [
 export async function startSurroundings() {
   const files = mkdtempSync(join(tmpdir(), 'released-'));
   for (const [name, text] of Object.entries(policies)) writeFileSync(join(files, name), text);
-  const aws = await awsStub();
+  const aws = await snapshotStoreStub();
   const body = readFileSync(listPath('snapshot.tar.gz'));
   const headers = { 'x-amz-meta-cluster-id': 'c1', 'x-amz-meta-cluster-name': 'vault-prod' };
   aws.aws.key = { KeyId: sealKey.split('/')[1]!, KeyState: 'Enabled' };

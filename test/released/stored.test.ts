@@ -9,10 +9,10 @@ import { readStatus } from '../../cli/secrets';
 import { SnapshotStore } from '../../cli/snapshot/store';
 import { FakeVault } from '../cli/init/fake-vault';
 import { runProgram } from '../cli/run-program';
-import { awsStub } from '../cli/snapshot/aws-stub';
 import { metadata, vaultStub } from '../cli/vault-stub';
 import { restoreAfterEach } from '../conditions';
 import { example } from '../example/project';
+import { snapshotStoreStub } from '../servers/aws-stub';
 import { awsVariables, useAws } from '../servers/moto';
 import { listPath, readList } from './lists';
 import { secretsManagerStub } from './secrets-manager-stub';
@@ -42,7 +42,7 @@ describe.each(['6bff1e3', '5693f84'])('what commit %s has stored', (commit) => {
 
   test('its snapshots are found in their buckets, and the latest is verified', async () => {
     const [prod, dr] = ['prod', 'dr'].map((name) => example.environments.find((one) => one.name === name)!);
-    const { aws, address } = await started(awsStub());
+    const { aws, address } = await started(snapshotStoreStub());
     useAws(address);
     expect({ prod: SnapshotStore.of(prod!).bucket, dr: SnapshotStore.of(prod!, dr).bucket }).toEqual(snapshots.buckets);
     const body = readFileSync(listPath('snapshot.tar.gz'));

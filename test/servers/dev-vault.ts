@@ -2,27 +2,28 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Child } from '../../cli/clients/process';
 import { VaultClient } from '../../cli/clients/vault';
 import { freePort } from './port';
+import { spawnVault } from './vault-process';
 
 /** Why {@link startDevVault} cannot work here. */
 export const withoutVault = spawnSync('vault', ['-help']).error && 'vault is not on PATH';
+
+export type DevVault = Awaited<ReturnType<typeof startDevVault>>;
 
 /** Starts a Vault that keeps its data in memory. */
 export async function startDevVault() {
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
   const [listen, token] = [`127.0.0.1:${await freePort()}`, 'root-of-the-test'];
-  const server = new Child({
-    name: 'vault',
-    command: ['vault', 'server', '-dev', '-dev-no-store-token', `-dev-listen-address=${listen}`],
-    env: { PATH: process.env['PATH'], HOME: folder, VAULT_DEV_ROOT_TOKEN_ID: token },
-    logFile: join(folder, 'vault.log'),
-  });
+  const args = ['-dev', '-dev-no-store-token', `-dev-listen-address=${listen}`];
+  const server = spawnVault(args, { folder, env: { VAULT_DEV_ROOT_TOKEN_ID: token } });
   const root = new VaultClient(`http://${listen}`, undefined, token);
-  await server.untilReady(async () => (await root.call('GET', 'sys/mounts/secret')).status === 200, 120);
+  // The server mounts `secret` last.
+  await server.untilReady(async () => (await root.call('GET', 'secret/config')).status === 200, 120);
   return {
     root,
+    /** Log a command or Terraform in as root. */
+    variables: { VAULT_ADDR: root.address, VAULT_TOKEN: token },
     /** Deleted with the server. */
     folder,
     /** Returns a client with these policies, and no others. */

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readAutopilot } from '../../cli/clients/autopilot';
-import { Child } from '../../cli/clients/process';
+import type { Child } from '../../cli/clients/process';
 import { VaultClient } from '../../cli/clients/vault';
 import { poll } from '../../cli/poll';
 import type { RaftNode } from '../../cli/roll/rolling-restart';
@@ -9,6 +9,7 @@ import type { Tool } from '../../cli/toolchain/tool';
 import { awsVariables } from './moto';
 import { freePort } from './port';
 import { localConfig, type Place, type VaultRelease } from './vault-config';
+import { spawnVault } from './vault-process';
 
 export interface VaultNodesProps {
   readonly vault: Tool;
@@ -142,15 +143,14 @@ export class VaultNode {
       mkdirSync(folder, { recursive: true, mode: 0o700 });
     }
     writeFileSync(this.configFile, this.config);
-    this.child = new Child({
+    this.child = spawnVault([`-config=${this.configFile}`], {
       name: this.name,
-      command: [...vault.command, 'server', `-config=${this.configFile}`],
+      tool: vault,
+      folder: this.folder,
       env: {
         ...awsVariables(aws),
         AWS_REGION: region,
         AWS_KMS_ENDPOINT: aws,
-        PATH: process.env['PATH'],
-        HOME: this.folder,
         // For databases and identity providers.
         SSL_CERT_FILE: join(this.place.tlsFolder, 'ca.crt'),
         VAULT_RAFT_NODE_ID: this.name,
@@ -158,8 +158,6 @@ export class VaultNode {
         VAULT_CLUSTER_ADDR: `https://127.0.0.1:${this.place.clusterPort}`,
         VAULT_LOG_LEVEL: 'info',
       },
-      // Relative paths of audit devices begin here.
-      cwd: this.folder,
       logFile: this.auditLog('stdout'),
     });
     await this.child.untilReady(async () => (await this.health()) !== 'down');

@@ -1,7 +1,5 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Child } from '../../../cli/clients/process';
 import { type Method, VaultClient } from '../../../cli/clients/vault';
 import type { Tool } from '../../../cli/toolchain/tool';
 import { breakGlass } from '../../../policies/break-glass';
@@ -9,7 +7,7 @@ import { ciApply } from '../../../policies/ci-apply';
 import { ciPlan } from '../../../policies/ci-plan';
 import type { MountFolders } from '../../../policies/mounts';
 import { people } from '../../../policies/names';
-import { freePort } from '../../servers/port';
+import { startRaftVault } from '../../servers/raft-vault';
 import { scratchStack } from '../program';
 
 const personas = { 'ci-plan': ciPlan, 'ci-apply': ciApply, 'break-glass': breakGlass };
@@ -66,39 +64,17 @@ export class VaultServer {
 
 /** Starts and unseals a Vault with the lease limits of the product, and the groups of people. */
 export async function startVault(tool: Tool, folder: string, variables: NodeJS.ProcessEnv): Promise<VaultServer> {
-  const data = join(folder, 'data');
-  mkdirSync(data, { recursive: true });
-  const [api, cluster] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
-  const address = `http://${api}`;
-  const config = {
-    storage: { raft: { path: data, performance_multiplier: '1' } },
-    listener: { tcp: { address: api, cluster_address: cluster, tls_disable: true } },
-    api_addr: address,
-    cluster_addr: `https://${cluster}`,
-    disable_mlock: true,
-    default_lease_ttl: '1h',
-    max_lease_ttl: '24h',
-    log_level: 'warn',
-  };
-  writeFileSync(join(folder, 'vault.json'), JSON.stringify(config));
-  const command = [...tool.command, 'server', '-config', join(folder, 'vault.json')] as const;
-  const child = new Child({
-    name: 'Vault',
-    command,
-    env: { HOME: folder, PATH: process.env['PATH'], ...variables },
-    logFile: join(folder, 'vault.log'),
-  });
-  const client = new VaultClient(address);
-  await child.untilReady(async () => (await client.health()).state === 'not initialized', 120);
+  const settings = ['default_lease_ttl = "1h"', 'max_lease_ttl = "24h"', 'log_level = "warn"'];
+  const { child, client, dataFolder } = await startRaftVault({ tool, folder, env: variables }, settings);
   const { keys, root_token } = await client.expect('PUT', 'sys/init', {
     body: { secret_shares: 1, secret_threshold: 1 },
     seconds: 120,
   });
   await client.expect('PUT', 'sys/unseal', { body: { key: keys[0] }, seconds: 120 });
   await child.untilReady(async () => (await client.health()).state === 'active', 120);
-  const vault = new VaultServer(address, root_token, async () => {
+  const vault = new VaultServer(client.address, root_token, async () => {
     await child.kill();
-    rmSync(data, { recursive: true });
+    rmSync(dataFolder, { recursive: true });
   });
   for (const name of people) await vault.call('POST', 'identity/group', { name });
   return vault;

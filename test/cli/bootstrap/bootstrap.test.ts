@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stateBucket, stateKey } from '../../../stacks/names';
 import { synthesize } from '../../../synth/synthesize';
-import { awsStub } from '../doctor/aws-stub';
+import { awsStub } from '../../servers/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { runProgram, SECRET } from '../run-program';
 

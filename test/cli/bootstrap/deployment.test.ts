@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Deployment } from '../../../cli/bootstrap/deployment';
 import { synthesize } from '../../../synth/synthesize';
 import { restoreAfterEach } from '../../conditions';
-import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, noSuchEntity } from '../../servers/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { useAws } from '../use-aws';
 

@@ -1,7 +1,7 @@
 import { existingResources } from '../../../cli/bootstrap/existing-resources';
 import type { State } from '../../../cli/bootstrap/state-store';
 import { synthesizeAll } from '../../all-stacks';
-import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, noSuchEntity } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 const { environments, stacks } = synthesizeAll();

@@ -4,7 +4,7 @@ import { staging } from '../../../environments/staging';
 import { synthesizeAll } from '../../all-stacks';
 import { decide } from '../../constructs/ci/decide';
 import { parseEnvironment } from '../../example/project';
-import { type AwsAnswers, accountWithRoles, awsStub, noSuchEntity } from '../doctor/aws-stub';
+import { type AwsAnswers, accountWithRoles, awsStub, noSuchEntity } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 const environment = parseEnvironment(staging);

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { emulatedAccount } from '../../../bench/emulated-account';
 import { requireSecrets, secretVariables } from '../../../cli/ci/first-passwords';
-import { Child } from '../../../cli/clients/process';
 import { logFolder } from '../../../cli/clients/terraform';
 import { pipelines } from '../../../cli/generated/pipelines';
 import { filesAt } from '../../../cli/generated/stale-files';
@@ -15,6 +14,7 @@ import { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { synthesizeAll } from '../../all-stacks';
 import { restoreAfterEach, testUnless } from '../../conditions';
 import { example } from '../../example/project';
+import { startDevVault } from '../../servers/dev-vault';
 import { awsVariables } from '../../servers/moto';
 import { freePort } from '../../servers/port';
 import { config, Folder, smallProject } from '../check/small-project';
@@ -96,16 +96,10 @@ testUnless(
     const { root } = new Folder();
     const ca = authority(root).certificate;
     const tls = sign(root, join(root, 'tls'), { names: ['127.0.0.1'], subject: '/CN=database', seconds: 3600 });
-    const [port, address] = [await freePort(), `127.0.0.1:${await freePort()}`];
+    const port = await freePort();
     const aws = await emulatedAccount('444455556666');
-    const vault = new Child({
-      name: 'Vault',
-      command: ['vault', 'server', '-dev', '-dev-no-store-token', `-dev-listen-address=${address}`],
-      env: { PATH: process.env['PATH'], VAULT_DEV_ROOT_TOKEN_ID: 'of-this-test' },
-      logFile: join(root, 'vault.log'),
-    });
-    const read = (path: string) =>
-      fetch(`http://${address}/v1/${path}`, { headers: { 'x-vault-token': 'of-this-test' } });
+    const vault = await startDevVault();
+    const read = (path: string) => vault.root.call('GET', path);
     let server: Postgres | undefined;
     try {
       // PostgreSQL runs as another user, who cannot enter the temporary folder of the tests.
@@ -120,7 +114,6 @@ testUnless(
       await server.asOwner('postgres', "CREATE ROLE readers; CREATE ROLE vault SUPERUSER LOGIN PASSWORD :'password';", {
         password: SECRET,
       });
-      await vault.untilReady(async () => (await read('sys/health')).ok, 60);
       const project = smallProject({ '.gitignore': 'node_modules\ncdktf.out\n.strongroom\n' })
         .replace(config, 'KvEngine,', 'DatabaseEngine, Duration, KvEngine, PostgresConnection, postgres, SecretSource,')
         .replace(config, 'key.grantRead(till);', database(port, readFileSync(ca, 'utf8')))
@@ -129,8 +122,7 @@ testUnless(
         folder.inside('.', () =>
           runProgram(args, {
             ...awsVariables(aws.url),
-            VAULT_ADDR: `http://${address}`,
-            VAULT_TOKEN: 'of-this-test',
+            ...vault.variables,
             ...(password !== undefined && { TF_VAR_orders_password: password }),
           }),
         );
@@ -146,7 +138,7 @@ testUnless(
         status: 1,
         stderr: expect.stringMatching(/no value in TF_VAR_orders_password.*Nothing was applied/s),
       });
-      expect(await (await read('sys/mounts')).text()).not.toContain('shop');
+      expect(JSON.stringify(await vault.root.expect('GET', 'sys/mounts'))).not.toContain('shop');
       succeeds(await apply(project, SECRET), 0);
       expect((await read('shop-database/creds/reader')).status).toBe(200);
 

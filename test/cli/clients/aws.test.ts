@@ -3,7 +3,7 @@ import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import { attempts } from '../../../checks/retries';
 import { awsAccess, awsAccessAs, awsRefusal } from '../../../cli/clients/aws';
 import { restoreAfterEach } from '../../conditions';
-import { awsStub } from '../doctor/aws-stub';
+import { awsStub } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 restoreAfterEach();

@@ -3,14 +3,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { Child } from '../../../cli/clients/process';
 import { Terraform } from '../../../cli/clients/terraform';
 import { providers } from '../../../config/versions';
 import { lockFileName, locksText, readLocks } from '../../../synth/lock-file';
 import { checksumsVariable } from '../../../synth/provider-checksums';
 import { registries } from '../../../synth/terraform-program';
 import { restoreAfterEach, testUnless } from '../../conditions';
-import { freePort } from '../../servers/port';
+import { type DevVault, startDevVault } from '../../servers/dev-vault';
 import { SECRET } from '../run-program';
 
 restoreAfterEach();
@@ -21,32 +20,10 @@ const source = resolve(process.env['STRONGROOM_PROVIDER_MIRROR'] ?? folder, regi
 const missing = (program: string) =>
   (!existsSync(source) && `STRONGROOM_PROVIDER_MIRROR has no unpacked ${provider}`) ||
   [program, 'vault'].flatMap((one) => (spawnSync(one, ['-help']).error ? `${one} is not on PATH` : []))[0];
-const token = 'root-of-the-test';
-let vault: { readonly child: Child; readonly address: string } | undefined;
-
-async function vaultAddress(): Promise<string> {
-  if (vault) return vault.address;
-  const listen = `127.0.0.1:${await freePort()}`;
-  const child = new Child({
-    name: 'vault',
-    command: ['vault', 'server', '-dev', '-dev-no-store-token', `-dev-listen-address=${listen}`],
-    env: { PATH: process.env['PATH'], HOME: folder, VAULT_DEV_ROOT_TOKEN_ID: token },
-    logFile: join(folder, 'vault.log'),
-  });
-  vault = { child, address: `http://${listen}` };
-  await child.untilReady(async () => (await secret('POST', 'given', '{"data":{"a":"b"}}')).ok, 120);
-  return vault.address;
-}
-
-const secret = (method: string, name: string, body?: string) =>
-  fetch(`${vault!.address}/v1/secret/data/${name}`, {
-    method,
-    headers: { 'x-vault-token': token },
-    body: body ?? null,
-  });
+let vault: DevVault | undefined;
 
 afterAll(async () => {
-  await vault?.child.stop();
+  await vault?.stop();
   rmSync(folder, { recursive: true });
 });
 
@@ -55,6 +32,8 @@ for (const [program, registry] of [
   ['tofu', registries.OpenTofu],
 ] as const) {
   testUnless(missing(program))(`${program} applies a saved plan with a secret, whatever init has added`, async () => {
+    vault ??= await startDevVault();
+    await vault.root.expect('POST', 'secret/data/given', { body: { data: { a: 'b' } } });
     const stack = { name: program, directory: join(folder, program) };
     const mirrored = join(stack.directory, 'mirror', registry, provider);
     mkdirSync(mirrored, { recursive: true });
@@ -64,13 +43,13 @@ for (const [program, registry] of [
     const written = { mount: 'secret', name: program, data_json_wo: `\${jsonencode({ password = var.password })}` };
     const configuration = {
       terraform: { required_providers: { vault: { source: 'hashicorp/vault', version: providers.vault } } },
-      provider: { vault: { address: await vaultAddress() } },
+      provider: { vault: { address: vault.root.address } },
       variable: { password: { ephemeral: true, default: null } },
       ephemeral: { vault_kv_secret_v2: { given: { mount: 'secret', name: 'given' } } },
       resource: { vault_kv_secret_v2: { written: { ...written, data_json_wo_version: 1 } } },
     };
     writeFileSync(join(stack.directory, 'cdk.tf.json'), JSON.stringify(configuration));
-    const terraform = new Terraform({ VAULT_TOKEN: token, TF_VAR_password: SECRET }, folder);
+    const terraform = new Terraform({ ...vault.variables, TF_VAR_password: SECRET }, folder);
     await terraform.init(stack);
     const [plan, saved] = await terraform.withPlan(stack, async (one, file) => [one, readFileSync(file)] as const);
     expect(plan).toMatchObject({ applyable: true, resource_changes: [{ address: 'vault_kv_secret_v2.written' }] });
@@ -80,7 +59,7 @@ for (const [program, registry] of [
     const downloaded = readLocks(file).map((lock) => ({ ...lock, hashes: [...lock.hashes, `zh:${'0'.repeat(64)}`] }));
     writeFileSync(file, locksText(downloaded));
     await terraform.withPlan(stack, () => terraform.applyPlanned(stack), saved);
-    expect(await (await secret('GET', program)).text()).toContain(SECRET);
+    expect((await vault.root.expect('GET', `secret/data/${program}`)).data.data).toEqual({ password: SECRET });
     expect(readFileSync(join(stack.directory, 'terraform.tfstate'), 'utf8')).not.toContain(SECRET);
     expect(await terraform.withPlan(stack, async ({ applyable }) => applyable)).toBe(false);
 

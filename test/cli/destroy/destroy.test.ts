@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { synthesizeAll } from '../../all-stacks';
 import { loadEnvironments } from '../../example/project';
-import { type AwsAnswers, awsStub, ec2Answer } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, ec2Answer } from '../../servers/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { runProgram } from '../run-program';
 

@@ -1,7 +1,7 @@
 import { deletedResources, keptInExistingParts, releaseObjects } from '../../../cli/destroy/existing-cluster';
 import { whatIsKept } from '../../../cli/destroy/kept';
 import { guest, synthesizeOnly } from '../../existing-platform';
-import { awsStub } from '../doctor/aws-stub';
+import { awsStub } from '../../servers/aws-stub';
 import { fakeKubectl, kubeConfig, kubectlCalls } from '../fake-kubectl';
 import { useAws } from '../use-aws';
 

@@ -1,7 +1,7 @@
 import { type Deployed, lockedUntil, logsOf, whatIsKept } from '../../../cli/destroy/kept';
 import { synthesizeAll } from '../../all-stacks';
 import { loadEnvironments } from '../../example/project';
-import { type AwsAnswers, awsStub } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 const { stacks } = synthesizeAll();

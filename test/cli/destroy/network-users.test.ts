@@ -3,7 +3,7 @@ import { refuseWhileInUse } from '../../../cli/destroy/network-users';
 import { prod as input } from '../../../environments/prod';
 import { resource, stackOf } from '../../checks/guardrails/findings';
 import { parseEnvironment } from '../../example/project';
-import { type AwsAnswers, awsStub, ec2Answer } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, ec2Answer } from '../../servers/aws-stub';
 import { fakeKubectl } from '../fake-kubectl';
 import { useAws } from '../use-aws';
 

@@ -5,9 +5,8 @@ import { recoveryShareCopies, sealKey, sealKeyReplica } from '../../../cli/docto
 import { snapshotAge, snapshotCopyAge } from '../../../cli/doctor/checks/snapshots';
 import { prod } from '../../../environments/prod';
 import { parseEnvironment } from '../../example/project';
-import { timeIn } from '../snapshot/aws-stub';
+import { type AwsAnswers, awsStub, timeIn } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
-import { type AwsAnswers, awsStub } from './aws-stub';
 
 let answers: AwsAnswers = {};
 let stub: Awaited<ReturnType<typeof awsStub>>;

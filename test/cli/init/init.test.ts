@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { restoreAfterEach } from '../../conditions';
-import { awsStub } from '../doctor/aws-stub';
+import { awsStub } from '../../servers/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { runProgram, SECRET } from '../run-program';
 import { type Reply, vaultStub } from '../vault-stub';

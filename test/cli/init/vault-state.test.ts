@@ -1,7 +1,7 @@
 import { refuseForeignState } from '../../../cli/init/vault-state';
 import { environmentNamed } from '../../../synth/synthesize';
 import { loadEnvironments } from '../../example/project';
-import { awsStub } from '../doctor/aws-stub';
+import { awsStub } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 const dev = environmentNamed(loadEnvironments(), 'dev');

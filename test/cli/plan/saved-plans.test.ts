@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readPlans, savePlans } from '../../../cli/plan/saved-plans';
 import { synthesizeAll } from '../../all-stacks';
 import { restoreAfterEach } from '../../conditions';
-import { type AwsAnswers, awsStub } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub } from '../../servers/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { SECRET } from '../run-program';
 import { useAws } from '../use-aws';

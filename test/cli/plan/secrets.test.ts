@@ -8,7 +8,7 @@ import { review } from '../../../cli/plan/review';
 import { terminalText } from '../../../cli/plan/terminal';
 import { synthesizeOne } from '../../../synth/synthesize';
 import type { SynthesizedElement } from '../../../synth/synthesized-stack';
-import { awsStub } from '../doctor/aws-stub';
+import { awsStub } from '../../servers/aws-stub';
 import { fakeTerraform } from '../fake-terraform';
 import { runProgram, SECRET } from '../run-program';
 import { planOf } from './plans';

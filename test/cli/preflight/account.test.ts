@@ -12,7 +12,7 @@ import { prod } from '../../../environments/prod';
 import { resource, stackOf } from '../../checks/guardrails/findings';
 import { testUnless } from '../../conditions';
 import { parseEnvironment } from '../../example/project';
-import { type AwsAnswers, accountWithRoles, awsStub, ec2Answer } from '../doctor/aws-stub';
+import { type AwsAnswers, accountWithRoles, awsStub, ec2Answer } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));

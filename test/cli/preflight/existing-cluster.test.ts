@@ -2,7 +2,7 @@ import { runCheck } from '../../../cli/doctor/doctor';
 import { clusterContents } from '../../../cli/preflight/checks/cluster-contents';
 import { existingCluster } from '../../../cli/preflight/checks/existing-cluster';
 import { guest, synthesizeOnly } from '../../existing-platform';
-import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, noSuchEntity } from '../../servers/aws-stub';
 import { fakeKubectl, kubeConfig } from '../fake-kubectl';
 import { useAws } from '../use-aws';
 

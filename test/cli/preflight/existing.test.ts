@@ -7,7 +7,7 @@ import { vpc } from '../../../cli/preflight/existing/vpc';
 import { interfaceServices } from '../../../constructs/network/vpc-endpoints';
 import { existing, synthesizeAdopted } from '../../existing-parts';
 import { changed } from '../../refusals/rows';
-import { type AwsAnswers, awsStub, ec2Answer } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, ec2Answer } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 const { project, stacks } = synthesizeAdopted();

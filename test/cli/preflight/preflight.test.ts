@@ -12,7 +12,7 @@ import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { synthesizeAll } from '../../all-stacks';
 import { resource, stackOf } from '../../checks/guardrails/findings';
 import { restoreAfterEach } from '../../conditions';
-import { type AwsAnswers, awsStub, noSuchEntity } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub, noSuchEntity } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 restoreAfterEach();

@@ -1,6 +1,6 @@
 import { reservedRoles } from '../../../cli/preflight/checks/reserved-roles';
 import { synthesizeAll } from '../../all-stacks';
-import { type AwsAnswers, awsStub } from '../doctor/aws-stub';
+import { type AwsAnswers, awsStub } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 
 let answers: AwsAnswers;

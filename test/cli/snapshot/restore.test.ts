@@ -1,18 +1,18 @@
 import { age, nextStep, planRestore, warningFor } from '../../../cli/snapshot/restore';
 import { SnapshotStore } from '../../../cli/snapshot/store';
 import { loadEnvironments } from '../../example/project';
+import { snapshotStoreStub } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
 import { vaultStub } from '../vault-stub';
-import { awsStub } from './aws-stub';
 import { packed, sealKey, snapshotFiles } from './sample-archive';
 
 const environments = loadEnvironments();
-let aws: Awaited<ReturnType<typeof awsStub>>;
+let aws: Awaited<ReturnType<typeof snapshotStoreStub>>;
 let vault: Awaited<ReturnType<typeof vaultStub>>;
 const KeyId = sealKey.split('/')[1]!;
 
 beforeAll(async () => {
-  aws = await awsStub();
+  aws = await snapshotStoreStub();
   // Health and leadership come without `data`.
   vault = await vaultStub(({ line }) => {
     if (line.startsWith('GET sys/health'))

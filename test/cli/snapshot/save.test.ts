@@ -13,18 +13,18 @@ import { TemporaryFile } from '../../../cli/snapshot/temporary-file';
 import { environmentNamed } from '../../../synth/synthesize';
 import { restoreAfterEach } from '../../conditions';
 import { loadEnvironments } from '../../example/project';
+import { snapshotStoreStub } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
-import { awsStub } from './aws-stub';
 import { packed, snapshotFiles } from './sample-archive';
 
 restoreAfterEach();
 
-let aws: Awaited<ReturnType<typeof awsStub>>;
+let aws: Awaited<ReturnType<typeof snapshotStoreStub>>;
 const servers: Server[] = [];
 const prod = environmentNamed(loadEnvironments(), 'prod');
 
 beforeAll(async () => {
-  aws = await awsStub();
+  aws = await snapshotStoreStub();
 });
 useAws(() => aws.address);
 beforeEach(() => aws.aws.objects.clear());

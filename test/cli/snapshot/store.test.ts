@@ -1,17 +1,17 @@
 import { nameAt, SnapshotStore } from '../../../cli/snapshot/store';
 import { environmentNamed } from '../../../synth/synthesize';
 import { loadEnvironments } from '../../example/project';
+import { snapshotStoreStub } from '../../servers/aws-stub';
 import { useAws } from '../use-aws';
-import { awsStub } from './aws-stub';
 
 const environments = loadEnvironments();
 const [dev, prod, dr] = ['dev', 'prod', 'dr'].map((name) => environmentNamed(environments, name));
-let stub: Awaited<ReturnType<typeof awsStub>>;
+let stub: Awaited<ReturnType<typeof snapshotStoreStub>>;
 let store: SnapshotStore;
 const cluster = { id: 'c1', name: 'vault-prod' };
 
 beforeAll(async () => {
-  stub = await awsStub();
+  stub = await snapshotStoreStub();
 });
 useAws(() => stub.address);
 beforeEach(() => {

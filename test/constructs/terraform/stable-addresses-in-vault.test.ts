@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { VaultProvider } from '@cdktf/provider-vault/lib/provider';
 import { LocalBackend, type TerraformResource, TerraformStack, Testing } from 'cdktf';
 import { Construct } from 'constructs';
-import { Child } from '../../../cli/clients/process';
 import { type Plan, Terraform } from '../../../cli/clients/terraform';
 import { VaultClient } from '../../../cli/clients/vault';
 import { refusePlan } from '../../../cli/refused-plans';
@@ -22,7 +21,7 @@ import { Principal } from '../../../constructs/vault/principal';
 import { checksumsVariable } from '../../../synth/provider-checksums';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { restoreAfterEach, testUnless } from '../../conditions';
-import { freePort } from '../../servers/port';
+import { type DevVault, startDevVault } from '../../servers/dev-vault';
 
 restoreAfterEach();
 beforeEach(() => {
@@ -36,8 +35,7 @@ const withVault = testUnless(
 const directory = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
 const environment = { name: 'qa', account: '', production: false, disposable: false };
 const place = { name: 'qa-shop', environment, dependencies: [], directory };
-const token = 'root-of-the-test';
-let server: Child | undefined;
+let server: DevVault | undefined;
 let vault: VaultClient;
 let terraform: Terraform;
 
@@ -47,16 +45,9 @@ afterAll(async () => {
 });
 
 async function start(): Promise<void> {
-  const listen = `127.0.0.1:${await freePort()}`;
-  server = new Child({
-    name: 'vault',
-    command: ['vault', 'server', '-dev', '-dev-no-store-token', `-dev-listen-address=${listen}`],
-    env: { PATH: process.env['PATH'], HOME: directory, VAULT_DEV_ROOT_TOKEN_ID: token },
-    logFile: join(directory, 'vault.log'),
-  });
-  vault = new VaultClient(`http://${listen}`, undefined, token);
-  terraform = new Terraform({ VAULT_TOKEN: token }, directory);
-  await server.untilReady(async () => (await vault.call('GET', 'sys/mounts/secret')).status === 200, 120);
+  server = await startDevVault();
+  vault = server.root;
+  terraform = new Terraform(server.variables, directory);
 }
 
 interface Shop {
