@@ -177,7 +177,7 @@ function readOnly(stage: Stage) {
 
 /** Users that act as the owner of the tables, because default privileges apply only to tables that the owner creates. */
 function asOwner(owner: string): Statements<'postgresql'> {
-  const { creation, renewal, revocation } = postgres.memberOf(owner, { objectsGoTo: owner });
+  const { creation, renewal, revocation } = postgres.memberOf(owner);
   return new Statements('postgresql', {
     creation: [...creation, `ALTER ROLE "{{name}}" SET role = '${owner}';`],
     renewal,

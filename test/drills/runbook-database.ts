@@ -75,6 +75,10 @@ async function fails(
     );
   }
   (await runbook.run('maximum TTL', tokens.admin)).prints('"max_lease_ttl": 86400');
+  await server.asOwner('postgres', 'CREATE ROLE "v-locked-out" NOLOGIN;');
+  const [user = ''] = (await server.asOwner('postgres', runbook.sql('Find locked-out'))).split('|');
+  await server.asOwner('postgres', runbook.sql('Drop a locked-out'), { user, heir: 'milk_tracker_app' });
+  if ((await left()) !== '0') throw new Error('the locked-out user is left');
   (await runbook.run('Done', tokens.admin)).prints('{"lease_count":0}');
   return {
     happened: `All four causes were identified and fixed. No database user was left over. ${runbook.summary()}`,

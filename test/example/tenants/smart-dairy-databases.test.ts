@@ -55,11 +55,11 @@ test('an environment can set the address of a connection', () => {
 test('applications get members of group roles, whose objects stay with the owner of the tables', () => {
   expect(role('milk-tracker-readwrite')).toMatchObject({ default_ttl: HOUR, max_ttl: 24 * HOUR });
   expect(statements('milk-tracker-readwrite')).toMatch(
-    /IN ROLE "milk_tracker_app"[\s\S]*REASSIGN OWNED BY "{{name}}" TO "milk_tracker_owner"; DROP OWNED BY "{{name}}"; DROP ROLE/,
+    /IN ROLE "milk_tracker_app"[\s\S]*REASSIGN OWNED BY "{{name}}" TO "milk_tracker_owner";.*DROP ROLE/,
   );
   expect(role('milk-tracker-readonly')).toMatchObject({ default_ttl: HOUR, max_ttl: 4 * HOUR });
   expect(statements('milk-tracker-readonly')).toMatch(
-    /IN ROLE "milk_tracker_readonly"[\s\S]*DROP OWNED BY "{{name}}"; DROP ROLE/,
+    /IN ROLE "milk_tracker_readonly"[\s\S]*REASSIGN OWNED BY "{{name}}" TO "milk_tracker_readonly";.*DROP ROLE/,
   );
 });
 

@@ -1,15 +1,24 @@
 import { z } from 'zod';
 import { text } from '../../../formats';
 import { checkArgument } from '../../arguments';
+import { revocationStatements } from './internal/postgres-revocation';
 import { Statements } from './statements';
 
 export interface PostgresUserOptions {
-  /** Role that owns what a user created, once the user is deleted. Vault's account must be a member. @default - none: it is dropped */
+  /**
+   * Role that gets the objects of a user when its lease ends. The group role can then read and write these tables and large objects.
+   * Vault's account needs the admin option of this role.
+   *
+   * @default - the group role
+   */
   readonly objectsGoTo?: string;
 }
 
 /**
  * Statements for PostgreSQL 14 and later. Vault's account needs `CREATEROLE`, and never `SUPERUSER`. Passwords are stored as SCRAM.
+ *
+ * When a lease ends, Vault locks the user out, ends its sessions, reassigns its objects, and drops it. A user that cannot be dropped stays
+ * locked out, and no data is deleted.
  *
  * @example
  * connection.role('checkout', { statements: postgres.memberOf('shop_rw'), ttl: Duration.hours(1) });
@@ -27,32 +36,17 @@ export const postgres = {
         `CREATE ROLE "{{name}}" WITH LOGIN PASSWORD '{{password}}' VALID UNTIL '{{expiration}}' IN ROLE "${groupRole}";`,
       ],
       renewal: [`ALTER ROLE "{{name}}" VALID UNTIL '{{expiration}}';`],
-      revocation: [remove(options.objectsGoTo)],
+      revocation: revocationStatements(groupRole, options.objectsGoTo ?? groupRole),
     });
   },
 
   /** Users who act as the owner of the tables, so that what they create belongs to the owner. For migrations. */
   actingAs(owner: string): Statements<'postgresql'> {
-    const { creation, renewal, revocation } = postgres.memberOf(owner, { objectsGoTo: owner });
+    const { creation, renewal, revocation } = postgres.memberOf(owner);
     const actAs = `ALTER ROLE "{{name}}" SET role TO '${owner}';`;
     return new Statements('postgresql', { creation: [...creation, actAs], renewal, revocation });
   },
 };
-
-/**
- * One block that does nothing if the user is gone already: otherwise Vault would retry the revocation forever. Only a member of a role may
- * drop what the role owns, and end its sessions, which would otherwise continue.
- */
-function remove(heir: string | undefined): string {
-  const steps = [
-    `GRANT "{{name}}" TO CURRENT_USER;`,
-    `PERFORM pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{{name}}';`,
-    ...(heir === undefined ? [] : [`REASSIGN OWNED BY "{{name}}" TO "${heir}";`]),
-    `DROP OWNED BY "{{name}}";`,
-    `DROP ROLE "{{name}}";`,
-  ];
-  return `DO $$ BEGIN IF EXISTS (SELECT FROM pg_roles WHERE rolname = '{{name}}') THEN ${steps.join(' ')} END IF; END $$;`;
-}
 
 const anIdentifier = text(
   /^[a-z_][a-z0-9_]{0,62}$/,

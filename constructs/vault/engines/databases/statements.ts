@@ -11,7 +11,7 @@ export type Database = (typeof databases)[number];
 export interface StatementTemplates {
   /** Statements that create the user. Vault fills in `{{name}}`, `{{password}}` and `{{expiration}}`. */
   readonly creation: readonly string[];
-  /** Statements that delete the user. For Redis, write `[]`. */
+  /** Statements that delete the user. For PostgreSQL, take those of `postgres.memberOf`, which keep its data. For Redis, write `[]`. */
   readonly revocation: readonly string[];
   /** Statements that move the expiry of the user to the new end of the lease. PostgreSQL needs them. @default - none */
   readonly renewal?: readonly string[];

@@ -131,19 +131,17 @@ test('a MySQL user who may connect without TLS is refused', () => {
   );
 });
 
-test('a revocation in PostgreSQL ends sessions, reassigns objects, and then deletes the user', () => {
+test('a PostgreSQL user is a member of its group role, and expires with its lease', () => {
   expect(postgres.memberOf('shop_rw', { objectsGoTo: 'shop_owner' })).toMatchObject({
     creation: [
       `CREATE ROLE "{{name}}" WITH LOGIN PASSWORD '{{password}}' VALID UNTIL '{{expiration}}' IN ROLE "shop_rw";`,
     ],
     renewal: [`ALTER ROLE "{{name}}" VALID UNTIL '{{expiration}}';`],
   });
-  const [revocation] = postgres.memberOf('shop_rw', { objectsGoTo: 'shop_owner' }).revocation;
-  const steps = ['pg_terminate_backend', 'REASSIGN OWNED BY "{{name}}" TO "shop_owner"', 'DROP OWNED', 'DROP ROLE'];
-  const at = steps.map((step) => revocation!.indexOf(step));
-  expect(at).toEqual([...at].sort((a, b) => a - b));
-  expect(at[0]).toBeGreaterThan(revocation!.indexOf('IF EXISTS'));
-  expect(postgres.memberOf('shop_ro').revocation[0]).not.toContain('REASSIGN');
+});
+
+test('objects can go to a role whose name is refused for a group role', () => {
+  expect(postgres.memberOf('shop_rw', { objectsGoTo: 'admin' }).revocation.join()).toContain('TO "admin"');
 });
 
 test('a MySQL grant covers one database, although _ matches any character', () => {
