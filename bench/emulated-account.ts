@@ -19,7 +19,13 @@ export async function emulatedAccount(account: string) {
     if (denied.has(`${request.method} ${pathname}`)) return answer(403, '<Error><Code>AccessDenied</Code></Error>');
     if (request.method === 'POST')
       return answer(200, `<R><GetCallerIdentityResult>${identity}</GetCallerIdentityResult></R>`);
-    if (searchParams.has('list-type')) return answer(200, '<ListBucketResult></ListBucketResult>');
+    if (searchParams.has('list-type')) {
+      const bucket = `/${pathname.split('/')[1]}/`;
+      const contents = [...objects.keys()]
+        .filter((path) => path.startsWith(bucket + (searchParams.get('prefix') ?? '')))
+        .map((path) => `<Contents><Key>${path.slice(bucket.length)}</Key></Contents>`);
+      return answer(200, `<ListBucketResult>${contents.join('')}</ListBucketResult>`);
+    }
     if (request.method === 'PUT') put(pathname, body);
     if (request.method === 'DELETE') objects.delete(pathname);
     if (request.method === 'PUT' || request.method === 'DELETE') return answer(200);

@@ -9,6 +9,9 @@ import { changedEnvironments, isComplete, type Reviews, readReviews } from './re
 /** GitHub's limit for the summary of a step, without the line end that follows it. */
 const SUMMARY_BYTES = 1024 * 1024 - 1;
 
+/** A comment without room for the review names this many stacks that are not applied. */
+const NAMED_STACKS = 500;
+
 /** Prints the merged reviews of a folder as Markdown, or the environments to apply and the digests of their saved plans as JSON. */
 export function printSummary(folder: string, { changed }: { readonly changed?: boolean }): void {
   const reviews = readReviews(folder);
@@ -25,7 +28,9 @@ export async function commentOnPullRequest(folder: string): Promise<void> {
 /** Keeps one issue open while an environment differs from the program, or cannot be planned. */
 export async function reportDrift(folder: string): Promise<void> {
   const reviews = readReviews(folder);
-  const names = changedEnvironments(reviews.review);
+  const { environments, notApplied = [] } = reviews.review;
+  const differing = [...changedEnvironments(reviews.review), ...notApplied.map(({ environment }) => environment)];
+  const names = environments.filter((name) => differing.includes(name));
   const title = names.length > 0 ? `${names.join(', ')}: not as main says` : 'Not all environments can be planned';
   await writeIssue(title, post(reviews), names.length > 0 || heldBack(reviews).length > 0);
   requireAny(reviews, folder);
@@ -68,7 +73,12 @@ function post(reviews: Reviews): string {
     if (!(error instanceof UserError)) throw error;
     const tooLong =
       'The review is too long for this place. Read it in the summary of the run, or in the log of its last job.';
-    return [commentMarker, ...warnings(reviews), `### ${headline(reviews.review)}`, tooLong].join('\n\n');
+    const names = (reviews.review.notApplied ?? []).map(({ name }) => code(name));
+    const more = names.length > NAMED_STACKS ? `, and ${names.length - NAMED_STACKS} more` : '';
+    const notApplied = names.length > 0 ? [`Not applied: ${names.slice(0, NAMED_STACKS).join(', ')}${more}.`] : [];
+    return [commentMarker, ...warnings(reviews), `### ${headline(reviews.review)}`, ...notApplied, tooLong].join(
+      '\n\n',
+    );
   }
 }
 

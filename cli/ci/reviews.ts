@@ -63,6 +63,7 @@ function merge(reviews: readonly Review[]): Review {
     accessUnknown: reviews.flatMap(({ accessUnknown }) => accessUnknown),
     stacks: reviews.flatMap(({ stacks }) => stacks),
     leftOut: reviews.flatMap(({ leftOut = [] }) => leftOut),
+    notApplied: reviews.flatMap(({ notApplied = [] }) => notApplied),
     saved: Object.assign({}, ...reviews.map(({ saved }) => saved)),
   };
 }

@@ -48,7 +48,7 @@ export function addReviewCommands(program: Command): void {
     .option('--base <branch>', 'compare with a branch or commit instead of what is deployed. It needs no credentials')
     .option(
       '--since <branch>',
-      'also show removed stacks, and changes of the stack bootstrap, since a branch or commit',
+      'also show removed stacks, and changes of stacks that are not planned, since a branch or commit',
     )
     .option('--affected', 'plan only the stacks that differ from their last apply, and those that depend on them')
     .option('--comment', 'print Markdown for a comment on a pull request')

@@ -1,4 +1,11 @@
-import { GetObjectCommand, HeadObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3';
+import {
+  GetObjectCommand,
+  HeadObjectCommand,
+  PutObjectCommand,
+  paginateListObjectsV2,
+  S3Client,
+} from '@aws-sdk/client-s3';
+import pLimit from 'p-limit';
 import type { Environment } from '../../config/environment';
 import { stateBucket, stateFolder, stateKey } from '../../stacks/names';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
@@ -17,12 +24,16 @@ export interface Inputs {
   readonly state: string | undefined;
 }
 
+/** How a stack compares with its last complete apply. `new` has no resources yet, and `unknown` has no valid record. */
+export type ApplyStatus = 'applied' | 'changed' | 'new' | 'unknown';
+
 /**
  * Records of complete applies, in the state bucket of one environment. A record is valid for one version of a state. So everything else
  * that writes the state invalidates it: Terraform alone, an older Strongroom, a destroy, a restore.
  */
 export class ApplyRecords {
   private readonly s3: S3Client;
+  private readonly limit = pLimit(16);
   private readonly states = new Map<string, Promise<State | undefined>>();
 
   /** @param stacks With all stacks of the environment. Their files must be written. */
@@ -35,7 +46,6 @@ export class ApplyRecords {
 
   /** Call it before the plan, and after the applies of earlier stacks. @returns nothing if the inputs are unknown */
   async inputsOf(stack: SynthesizedStack): Promise<Inputs | undefined> {
-    if (hasOtherInputs(stack)) return undefined;
     try {
       return { files: filesDigest(stack), reads: await this.readsOf(stack), state: await this.versionOf(stack) };
     } catch {
@@ -46,17 +56,36 @@ export class ApplyRecords {
 
   /** Names of the stacks whose inputs are those of their last complete apply. */
   async upToDate(stacks: readonly SynthesizedStack[]): Promise<readonly string[]> {
-    const [names, queue] = [new Set<string>(), [...stacks]];
-    const work = async () => {
-      for (let stack = queue.pop(); stack; stack = queue.pop()) {
-        const record = await this.read(stack);
-        const now = record && (await this.inputsOf(stack));
-        if (now?.state && now.state === record?.state && now.files === record.files && now.reads === record.reads)
-          names.add(stack.name);
+    const comparable = stacks.filter((stack) => !hasOtherInputs(stack));
+    const statuses = await Promise.all(comparable.map((stack) => this.limit(() => this.compareWithRecord(stack))));
+    return comparable.filter((_, index) => statuses[index] === 'applied').map(({ name }) => name);
+  }
+
+  /** Compares the program of a stack with its last apply. Variables, and files outside its folder, are not compared. */
+  statusOf(stack: SynthesizedStack): Promise<ApplyStatus> {
+    return this.limit(async () => {
+      const status = await this.compareWithRecord(stack);
+      return status === 'unknown' && (await this.isEmpty(stack.name)) ? 'new' : status;
+    });
+  }
+
+  /** Names of the stacks that have resources, and are no longer in the program. @throws UserError if the bucket cannot be listed. */
+  async removedStacks(): Promise<readonly string[]> {
+    const request = { ...this.bucket(), Prefix: `${stateFolder(this.environment)}/${this.environment.name}-` };
+    const declared = new Set(this.stacks.map(({ name }) => name));
+    const removed: string[] = [];
+    try {
+      for await (const { Contents = [] } of paginateListObjectsV2({ client: this.s3 }, request)) {
+        for (const { Key = '' } of Contents) {
+          const name = Key.split('/').at(-2) ?? '';
+          if (Key === stateKey(this.environment, name) && !declared.has(name) && !(await this.isEmpty(name)))
+            removed.push(name);
+        }
       }
-    };
-    await Promise.all(Array.from({ length: 16 }, work));
-    return stacks.map(({ name }) => name).filter((name) => names.has(name));
+    } catch (error) {
+      throw awsRefusal(`Cannot list the bucket ${request.Bucket}`, error as Error);
+    }
+    return removed;
   }
 
   /**
@@ -81,6 +110,20 @@ export class ApplyRecords {
     await this.write(stack, inputs).catch(({ message }: Error) =>
       console.error(`${message} Until then, plan --affected cannot leave out ${stack.name}.`),
     );
+  }
+
+  private async compareWithRecord(stack: SynthesizedStack): Promise<Exclude<ApplyStatus, 'new'>> {
+    const record = await this.read(stack);
+    const now = record && (await this.inputsOf(stack));
+    if (!now?.state || now.state !== record?.state) return 'unknown';
+    return now.files === record.files && now.reads === record.reads ? 'applied' : 'changed';
+  }
+
+  /** A state that cannot be read counts as not empty. */
+  private isEmpty(name: string): Promise<boolean> {
+    return this.stateOf(name)
+      .then((state) => !state?.resources.some(({ mode }) => mode === 'managed'))
+      .catch(() => false);
   }
 
   private async readsOf(stack: SynthesizedStack): Promise<string> {

@@ -8,6 +8,7 @@ import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { callerIn, hasCredentials } from '../clients/aws';
 import { terraformVersion } from '../clients/terraform';
 import { comment } from './comment';
+import { notAppliedIn } from './not-applied';
 import { planStacks } from './plan-stacks';
 import { type Review, review } from './review';
 import { currentCommit } from './saved-plans';
@@ -22,10 +23,15 @@ interface PlanOptions {
   readonly save?: boolean;
   /** Branch or commit to compare with, instead of what is deployed. */
   readonly base?: string;
-  /** Branch or commit to compare with, for what Terraform does not plan here: the stack `bootstrap`, and removed stacks. */
+  /** Branch or commit to compare with, for what Terraform does not plan here: the stack `bootstrap`, and unselected or removed stacks. */
   readonly since?: string;
   /** Plan only the stacks that differ from their last complete apply, and those that depend on them. */
   readonly affected?: boolean;
+}
+
+interface PlanResult {
+  readonly reviewed: Review;
+  readonly exitCode: number;
 }
 
 /** @param names Environments and stacks, such as `dev network`. Empty for all environments that are not disposable. */
@@ -43,13 +49,13 @@ export async function plan(names: readonly string[], options: PlanOptions): Prom
   // The stack `bootstrap` has a command of its own. Without credentials, it is compared like the others.
   const deployed = select(names, synthesis, options.base !== undefined);
   const base = options.base ?? (save || (await hasCredentials()) ? undefined : (since ?? defaultBranch()));
-  const reviewed =
+  const { reviewed, exitCode } =
     base === undefined
       ? await planned(deployed, synthesis, affected, commit, since)
       : compared(select(names, synthesis, true), synthesis, base);
   if (json) console.log(JSON.stringify(reviewed, null, 2));
   else console.log(options.comment ? comment(reviewed) : terminalText(reviewed));
-  process.exitCode = exitCodeOf(reviewed);
+  process.exitCode = exitCode;
 }
 
 /** Synthesizes all environments, or the only one that the names mean. */
@@ -95,10 +101,11 @@ function select(
 }
 
 /** Reviews the difference from another branch. */
-function compared(wanted: readonly SynthesizedStack[], { stacks, environments }: Synthesis, base: string): Review {
+function compared(wanted: readonly SynthesizedStack[], { stacks, environments }: Synthesis, base: string): PlanResult {
   const old = stacksAt(base);
   const left = inSameEnvironments(wanted, stacks);
-  return { ...review(left, new Map(differences(wanted, old)), removed(old, left, environments)), base };
+  const reviewed = { ...review(left, new Map(differences(wanted, old)), removed(old, left, environments)), base };
+  return { reviewed, exitCode: exitCodeOf(reviewed) };
 }
 
 function differences(wanted: readonly SynthesizedStack[], old: readonly SynthesizedStack[]) {
@@ -126,7 +133,7 @@ async function planned(
   affected: boolean,
   saveAs?: string,
   since?: string,
-): Promise<Review> {
+): Promise<PlanResult> {
   // The Vault of a recovery environment is empty until a failover, so nobody can log in to it.
   const standsBy = (stack: SynthesizedStack) =>
     stack.uses('vault') &&
@@ -142,16 +149,32 @@ async function planned(
   write();
   const { outcomes, leftOut, saved } = await planStacks(concerned, stacks, wanted, { affected, saveAs });
   const left = inSameEnvironments(wanted, stacks);
-  const bootstrap = old
-    ? differences(
-        left.filter(({ part }) => part === 'bootstrap'),
-        old,
-      )
-    : [];
+  const covered = new Set([
+    ...leftOut,
+    ...[...outcomes].flatMap(([name, outcome]) => ('problem' in outcome ? [] : name)),
+  ]);
+  const unplanned = left.filter(({ name }) => !covered.has(name));
+  const sinceBase = new Map(old && differences(unplanned, old));
+  const notApplied = (
+    await Promise.all(concerned.map((environment) => notAppliedIn(environment, stacks, covered, sinceBase)))
+  ).flat();
+  const reviewWith = (others: readonly { readonly name: string }[]): Review => {
+    const compared = [...sinceBase].filter(([name]) => others.some((stack) => stack.name === name));
+    return review(left, new Map([...outcomes, ...compared]), removed(old ?? [], left, environments), leftOut);
+  };
+  const bootstrap = left.filter(({ part }) => part === 'bootstrap');
+  const changed = notApplied.filter(({ changes }) => changes);
+  // The other stacks add facts. Pipelines decide by `stacks` and by the exit code what they apply.
+  const ofSelected = reviewWith(bootstrap);
   return {
-    ...review(left, new Map([...outcomes, ...bootstrap]), removed(old ?? [], left, environments), leftOut),
-    ...(affected && { leftOut }),
-    ...(saved && { saved }),
+    reviewed: {
+      ...(changed.length > 0 ? reviewWith([...bootstrap, ...changed]) : ofSelected),
+      stacks: ofSelected.stacks,
+      ...(affected && { leftOut }),
+      notApplied,
+      ...(saved && { saved }),
+    },
+    exitCode: exitCodeOf(ofSelected),
   };
 }
 

@@ -31,6 +31,14 @@ export interface ReviewedStack {
   readonly problem?: string;
 }
 
+/** A stack that may differ from what is deployed, and that the plans of a review do not apply. */
+export interface NotAppliedStack extends Pick<ReviewedStack, 'name' | 'environment' | 'part'> {
+  /** `unknown`: no record shows which version of the stack is deployed. */
+  readonly reason: 'changed' | 'new' | 'removed' | 'unknown';
+  /** Differences from the commit of `--since`, if there are any. The facts of the review include them. */
+  readonly changes?: readonly ChangedResource[];
+}
+
 /** Everything that `strongroom plan` reports. It has no values of plans, except those that {@link shownValue} allows. */
 export interface Review {
   readonly environments: readonly string[];
@@ -52,6 +60,8 @@ export interface Review {
   readonly stacks: readonly ReviewedStack[];
   /** Names of the stacks that were not planned, because no change affects them. Present with `--affected`. */
   readonly leftOut?: readonly string[];
+  /** Stacks that someone must apply or destroy separately. They do not affect the exit code. Absent with `base`. */
+  readonly notApplied?: readonly NotAppliedStack[];
   /** Digests of the saved plans, by environment. Absent if they were not saved. */
   readonly saved?: Readonly<Record<string, string>>;
   /** Branch or commit that the program was compared with. Absent if the changes are Terraform's plans. */

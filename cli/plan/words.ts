@@ -1,6 +1,6 @@
 import { counted } from '../output';
 import type { ChangedResource } from './changed-resource';
-import type { Fact, Review, ReviewedStack } from './review';
+import { type Fact, facts, type NotAppliedStack, type Review, type ReviewedStack } from './review';
 import type { ChangedAttribute } from './shown-value';
 
 /** Facts under a title. */
@@ -10,7 +10,13 @@ export interface Section {
 }
 
 /** For example `3 of 12 stacks change, 2 resources are deleted or replaced`. */
-export function headline({ stacks, leftOut = [] }: Review): string {
+export function headline(review: Review): string {
+  const count = review.notApplied?.length ?? 0;
+  if (count === 0) return planCounts(review);
+  return `${counted(count, 'stack')} ${count === 1 ? 'is' : 'are'} not applied; in the plan, ${planCounts(review)}`;
+}
+
+function planCounts({ stacks, leftOut = [] }: Review): string {
   const changed = stacks.filter(hasChanges).length;
   const lost = stacks.flatMap(({ changes }) => changes).filter(({ action }) => /delete|replace/.test(action)).length;
   const [waiting, failed] = [
@@ -30,10 +36,21 @@ export function hasChanges({ changes, outputs }: ReviewedStack): boolean {
   return changes.length > 0 || outputs > 0;
 }
 
+const reasons: Readonly<Record<NotAppliedStack['reason'], string>> = {
+  changed: 'has changed',
+  new: 'is not deployed',
+  removed: 'was removed from the program, and still has its resources',
+  unknown: 'may have changed, because no complete apply of its state is recorded',
+};
+
 /** What a person must decide, in the order of its weight. Never folded, and never left out. */
 export function decisions(review: Review): readonly Section[] {
-  const { gains, escalations, lostAccess, losses, permissions, notAnalysed = [] } = review;
+  const { gains, escalations, lostAccess, losses, permissions, notAnalysed = [], notApplied = [] } = review;
   return [
+    {
+      title: 'Not applied with this plan',
+      facts: facts(notApplied.map(({ environment, part, reason }) => [environment, part, reasons[reason]])),
+    },
     { title: 'Gains access to Vault', facts: gains },
     { title: 'Can now escalate privileges', facts: escalations },
     { title: 'Deleted or replaced', facts: losses },
@@ -49,8 +66,13 @@ export function afterwards({ consequences }: Review): readonly Section[] {
 }
 
 /** Sentences about what is missing in the review. */
-export function gaps({ accessUnknown, stacks, base, leftOut = [] }: Review): readonly string[] {
+export function gaps({ accessUnknown, stacks, base, leftOut = [], notApplied = [] }: Review): readonly string[] {
   return [
+    ...(notApplied.length > 0
+      ? [
+          'A change in a stack that is not applied has no effect, so revoked access still works. Only a plan of that stack shows all its changes.',
+        ]
+      : []),
     ...(leftOut.length > 0
       ? [
           'Stacks that are left out are the same as at their last apply. Only a plan of all stacks shows what was changed by hand.',
@@ -85,11 +107,33 @@ function manyMoves(stacks: readonly ReviewedStack[]): readonly string[] {
     : [];
 }
 
-/** Commands that apply exactly the plans of this review. */
-export function commands({ saved = {} }: Review): readonly string[] {
-  return Object.entries(saved).map(
-    ([name, digest]) => `To apply it, run npx strongroom apply ${name} --saved --digest ${digest}`,
-  );
+/** Commands that apply exactly the plans of this review, and those for the stacks that it does not apply. */
+export function commands({ environments, saved = {}, notApplied = [] }: Review): readonly string[] {
+  return [
+    ...Object.entries(saved).map(
+      ([name, digest]) => `To apply it, run npx strongroom apply ${name} --saved --digest ${digest}`,
+    ),
+    ...environments.flatMap((name) =>
+      manualSteps(
+        name,
+        notApplied.filter(({ environment }) => environment === name),
+      ),
+    ),
+    ...(notApplied.some(({ reason }) => reason === 'removed')
+      ? ['To destroy a removed stack, see docs/operation/destroy.md']
+      : []),
+  ];
+}
+
+function manualSteps(environment: string, stacks: readonly NotAppliedStack[]): readonly string[] {
+  const parts = stacks.filter(({ reason }) => reason !== 'removed').map(({ part }) => part);
+  const others = parts.filter((part) => part !== 'bootstrap').join(' ');
+  return [
+    ...(parts.includes('bootstrap') ? [`An administrator must run npx strongroom bootstrap ${environment}`] : []),
+    ...(others
+      ? [`Plan and apply the rest of ${environment} yourself. Start with npx strongroom plan ${environment} ${others}`]
+      : []),
+  ];
 }
 
 const signs: Readonly<Record<ChangedResource['action'], string>> = {
@@ -121,10 +165,17 @@ export function rows({ environments, stacks }: Review): readonly (readonly [numb
 }
 
 /** Changed resources of a part, said once for the environments in which they are the same. */
-export function details({ stacks }: Review): readonly { readonly title: string; readonly lines: readonly string[] }[] {
-  const groups = new Map<string, ReviewedStack[]>();
+export function details({
+  stacks,
+  notApplied = [],
+}: Review): readonly { readonly title: string; readonly lines: readonly string[] }[] {
+  const groups = new Map<string, Pick<ReviewedStack, 'environment' | 'part' | 'changes' | 'isNew'>[]>();
+  // The changes of `bootstrap` are in `stacks` too.
+  const compared = notApplied
+    .filter(({ part }) => part !== 'bootstrap')
+    .map((stack) => ({ changes: [], ...stack, isNew: false }));
   const withMoves = manyMoves(stacks).length === 0;
-  const listed = stacks.map((stack) => ({
+  const listed = [...stacks, ...compared].map((stack) => ({
     ...stack,
     changes: stack.changes.filter(({ action }) => withMoves || action !== 'move'),
   }));

@@ -75,6 +75,9 @@ export class ChangedCheckout {
     const comment = `${text
       .slice(text.indexOf('<!--'))
       .replace(/^> .*\n\n/gm, '')
+      // Which other stacks are applied depends on the run.
+      .replace(/\d+ stacks? (is|are) not applied; in the plan, /, '')
+      .replace(/^\*\*Not applied with this plan\*\*\n\n(- .*\n)+\n/m, '')
       .trim()}\n`;
     if (process.env['STRONGROOM_WRITE_EXAMPLES']) writeFileSync(example, comment);
     if (comment !== readFileSync(example, 'utf8')) throw new Error(`the comment is another one:\n${comment}`);

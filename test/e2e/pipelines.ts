@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { DescribeKeyCommand, KMSClient, UpdateKeyDescriptionCommand } from '@aws-sdk/client-kms';
 import type { ListrTask } from 'listr2';
@@ -92,14 +93,24 @@ export function pipelines(run: AccountRun, results: Results): ListrTask[] {
       if (leftOut?.join() !== `${name}-seal`) throw new Error(`it planned ${stacks.map((one) => one.name).join()}`);
       return undefined;
     }),
-    results.check('drift: the issue is closed when nothing differs any more', async () => {
-      if ((await description()) !== declared) throw new Skip('nothing was applied');
-      await job().run('plan.yml', 'plan', claims.nightly);
-      await job().run('drift.yml', 'issue');
-      const states = job().runner.github.issues.map(({ state }) => state);
-      if (states.join() !== 'closed') throw new Error(`the issues are ${states.join()}`);
-      return undefined;
-    }),
+    results.check(
+      'drift: the issue names stacks that are not applied, and is closed when nothing differs',
+      async () => {
+        if ((await description()) !== declared) throw new Skip('nothing was applied');
+        await job().run('plan.yml', 'plan', claims.nightly);
+        await job().run('drift.yml', 'issue');
+        const [issue] = job().runner.github.issues;
+        if (issue?.state === 'closed' || !issue?.body.includes('`vault`: is not deployed'))
+          throw new Error(JSON.stringify(issue));
+        // This part has no cluster, so it cannot apply these stacks.
+        const file = resolve(job().runner.folder, `reviews/${name}.json`);
+        writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), notApplied: [] }));
+        await job().run('drift.yml', 'issue');
+        const states = job().runner.github.issues.map(({ state }) => state);
+        if (states.join() !== 'closed') throw new Error(`the issues are ${states.join()}`);
+        return undefined;
+      },
+    ),
     results.check('GitLab: the jobs of main save and apply a plan', async () => {
       needsCommit();
       await changeByHand();

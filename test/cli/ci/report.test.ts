@@ -213,3 +213,28 @@ test('environments are applied and verified in the order of their list, up to th
   ]);
   expect(JSON.parse(stdout)).toEqual(names.map((environment) => ({ environment })));
 });
+
+describe('a changed stack that the pipeline does not apply', () => {
+  const notApplied = [{ name: 'dev-tenant-shop', environment: 'dev', part: 'tenant-shop', reason: 'changed' }] as const;
+
+  test('opens the issue about drift', async () => {
+    await runProgram(['ci', 'issue', folderWith(reviewOf('dev', 0, { notApplied }))], {
+      ...variables,
+      CI_PROJECT_ID: '9',
+    });
+    expect(requests).toContain('POST /projects/9/issues');
+    expect(last).toEqual({ title: 'dev: not as main says', description: expect.stringContaining('`tenant-shop`') });
+  });
+
+  test('holds back no environment', async () => {
+    const folder = folderWith(reviewOf('dev', 1, { notApplied }), reviewOf('prod', 1));
+    const { stdout } = await runProgram(['ci', 'summary', folder, '--changed']);
+    expect(JSON.parse(stdout)).toEqual([{ environment: 'dev' }, { environment: 'prod' }]);
+  });
+
+  test('is named in a comment that has no room for the review', async () => {
+    const gains = [{ subject: 'app', text: 'read '.repeat(15_000), environments: ['dev'] }];
+    await runProgram(['ci', 'comment', folderWith(reviewOf('dev', 0, { notApplied, gains }))], variables);
+    expect(last['body']).toMatch(/`dev-tenant-shop`.*too long/s);
+  });
+});

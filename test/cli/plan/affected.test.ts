@@ -61,7 +61,7 @@ test('the review of one tenant is saved and applied, and says how many stacks it
   const terraform = fakeTerraform(programs.root);
   const save = () => run(project, 'plan', 'qa', ...parts, '--affected', '--save', '--comment');
   const apply = () => run(project, 'apply', 'qa', ...parts, '--saved', '--yes');
-  expect((await save()).stdout).toContain('### 0 of 4 stacks change, 3 left out as not affected\n');
+  expect((await save()).stdout).toContain('in the plan, 0 of 4 stacks change, 3 left out as not affected\n');
   expect(await apply()).toMatchObject({ status: 0, stdout: '3 stacks left out as not affected.\n' });
   expect(new Set(terraform.calls().map(({ cwd }) => cwd.split('/').at(-1)))).toEqual(new Set(['qa-tenant-shop']));
 
