@@ -1,8 +1,8 @@
 import { UserError } from '../../constructs/user-error';
 import { Acl, type Policy } from '../../constructs/vault/acl/acl';
 import { groupBy } from '../../constructs/vault/acl/group-by';
+import { defaultRules } from '../../constructs/vault/acl/internal/default-policy';
 import { parse } from '../../constructs/vault/acl/parse';
-import type { PolicyRule } from '../../constructs/vault/acl/rule';
 import { References } from '../../synth/references';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Login, loginsOf } from './logins';
@@ -91,29 +91,3 @@ function aclOf(
     }),
   );
 }
-
-/**
- * Rules of the policy `default` as Vault 1.21.1 creates it. An environment can define its own instead.
- *
- * @see https://developer.hashicorp.com/vault/docs/concepts/policies#default-policy
- */
-const defaultRules: readonly PolicyRule[] = [
-  { path: 'auth/token/lookup-self', capabilities: ['read'] },
-  { path: 'auth/token/renew-self', capabilities: ['update'] },
-  { path: 'auth/token/revoke-self', capabilities: ['update'] },
-  { path: 'cubbyhole/*', capabilities: ['read', 'list', 'update', 'delete', 'create'] },
-  { path: 'identity/entity/id/{{identity.entity.id}}', capabilities: ['read'] },
-  { path: 'identity/entity/name/{{identity.entity.name}}', capabilities: ['read'] },
-  { path: 'identity/oidc/provider/+/authorize', capabilities: ['read', 'update'] },
-  { path: 'sys/capabilities-self', capabilities: ['update'] },
-  { path: 'sys/control-group/request', capabilities: ['update'] },
-  { path: 'sys/internal/ui/resultant-acl', capabilities: ['read'] },
-  { path: 'sys/leases/lookup', capabilities: ['update'] },
-  { path: 'sys/leases/renew', capabilities: ['update'] },
-  { path: 'sys/renew', capabilities: ['update'] },
-  { path: 'sys/tools/hash', capabilities: ['update'] },
-  { path: 'sys/tools/hash/*', capabilities: ['update'] },
-  { path: 'sys/wrapping/lookup', capabilities: ['update'] },
-  { path: 'sys/wrapping/unwrap', capabilities: ['update'] },
-  { path: 'sys/wrapping/wrap', capabilities: ['update'] },
-];

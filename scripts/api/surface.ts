@@ -30,7 +30,7 @@ export class Surface {
     main: Imports = { strongroom: ['index.ts'], 'strongroom/testing': ['testing.ts'] },
   ) {
     const constructs = readdirSync(join(root, 'constructs'), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts'))
+      .filter((file) => file.endsWith('.ts') && !file.includes('internal/'))
       .map((file) => [`strongroom/constructs/${file.slice(0, -3)}`, [`constructs/${file}`]]);
     this.imports = { ...main, ...Object.fromEntries(constructs) };
     const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);

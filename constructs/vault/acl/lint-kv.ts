@@ -1,6 +1,7 @@
 import type { Acl, MergedRule } from './acl';
 import { mountOf } from './endpoints';
 import { type FindingOf, placeOfMerged } from './finding';
+import { adviceToGrant } from './internal/advice';
 import { operationsIn } from './operations';
 import { meet } from './overlap';
 import { patternOf } from './pattern';
@@ -36,7 +37,8 @@ function listOnData(acl: Acl, rule: MergedRule, mount: string): readonly Finding
   const folders = [path, path.slice(0, path.lastIndexOf('/', path.length - 2) + 1)];
   const listed = folders.map((folder) => acl.decide({ path: folder, op: 'list' }));
   if (listed.some(({ by }) => by && (denies(by.rule) || operationsIn(by.rule).includes('list')))) return [];
-  const message = `KV version 2 lists at metadata/, so list allows nothing here. Grant it on '${meant}', or delete it.`;
+  const advice = adviceToGrant(`Grant it on '${meant}', or delete it.`, rule);
+  const message = `KV version 2 lists at metadata/, so list allows nothing here. ${advice}`;
   return [{ ...placeOfMerged(rule), lint: 'list-on-data', message, witness: { path, op: 'list' } }];
 }
 
@@ -55,9 +57,10 @@ function withoutData(acl: Acl, rule: MergedRule, mount: string, isKnown: boolean
   const witness =
     lacking.find(({ op }) => op !== 'list') ?? (operationsIn(rule.rule).length === 1 ? lacking[0] : undefined);
   if (!witness) return [];
+  const advice = adviceToGrant(`Write '${meantFor(witness.op)}'.`, rule);
   const message =
     `${isKnown ? 'The engine' : 'Other rules show that'} '${mount}' is KV version 2, which has no such path, so the rule ` +
-    `${deny ? 'denies' : 'allows'} nothing. Write '${meantFor(witness.op)}'.`;
+    `${deny ? 'denies' : 'allows'} nothing. ${advice}`;
   return [{ ...placeOfMerged(rule), lint: 'kv-without-data', message, witness }];
 }
 

@@ -1,6 +1,7 @@
 import { Acl, type Policy, type Request } from './acl';
 import type { Finding } from './finding';
 import { groupBy } from './group-by';
+import { adviceToRemove } from './internal/advice';
 import { placeOf } from './lint-names';
 import { ANY_SEGMENT, meet } from './overlap';
 import type { RequestData } from './parameters';
@@ -62,12 +63,12 @@ function mergeFindings(all: readonly Stanza[]): readonly Finding[] {
     if (impossible) {
       const message =
         `With ${others.join(' and ')} on the same path, min_wrapping_ttl becomes ${min} s and max_wrapping_ttl ${max} s, so Vault ` +
-        `refuses every request. Set both TTLs in one rule.`;
+        `refuses every request. ${adviceToRemove('Set both TTLs in one rule.', ...together.rules)}`;
       return [{ ...place, lint: 'wrapping-impossible', message, witness }];
     }
     const message =
       `The rule allows less because of ${others.join(' and ')} on the same path: the limits of each apply to both. For example, ` +
-      `Vault refuses ${describe(witness)}. Set the limits in one rule, or use another path.`;
+      `Vault refuses ${describe(witness)}. ${adviceToRemove('Set the limits in one rule, or use another path.', ...together.rules)}`;
     return [{ ...place, lint: 'narrowing-merge', message, witness }];
   });
 }

@@ -1,5 +1,6 @@
 import type { Policy } from './acl';
 import type { Finding } from './finding';
+import { adviceToGrant } from './internal/advice';
 import { ANY_SEGMENT } from './overlap';
 import { patternOf } from './pattern';
 import type { PolicyRule } from './rule';
@@ -16,7 +17,9 @@ const OWN_ENTITY = 'identity/entity/name/{{identity.entity.name}}';
 export function lintNames(policies: readonly Policy[]): readonly Finding[] {
   return policies.flatMap(({ name, rules }) => [
     ...nameFindings(name),
-    ...rules.flatMap((rule) => pathFindings(rule).map((finding) => ({ policy: name, ...placeOf(rule), ...finding }))),
+    ...rules.flatMap((rule) =>
+      pathFindings(name, rule).map((finding) => ({ policy: name, ...placeOf(rule), ...finding })),
+    ),
   ]);
 }
 
@@ -43,23 +46,24 @@ function nameFindings(policy: string): readonly Finding[] {
   return findings;
 }
 
-function pathFindings(rule: PolicyRule): readonly Omit<Finding, 'policy'>[] {
+function pathFindings(policy: string, rule: PolicyRule): readonly Omit<Finding, 'policy'>[] {
+  const advise = (advice: string): string => adviceToGrant(advice, { rule, sources: [{ policy }] });
   const { literal, open } = patternOf(rule.path);
   const findings: Omit<Finding, 'policy'>[] = [];
   if (literal.includes('*'))
     findings.push({
       lint: 'inner-star',
       message: directivesIn(rule.path).some((directive) => directive.includes('*'))
-        ? "'*' is not a wildcard in a template, so Vault finds no value and ignores the rule. Write the whole accessor or key."
+        ? `'*' is not a wildcard in a template, so Vault finds no value and ignores the rule. ${advise('Write the whole accessor or key.')}`
         : `'*' is a wildcard only at the end. The rule applies to ${open ? 'paths that begin with' : 'the path'} '${literal}', with the ` +
-          `star as a character. Write '+' for one whole segment.`,
+          `star as a character. ${advise("Write '+' for one whole segment.")}`,
       witness: { path: rule.path.replaceAll('*', ANY_SEGMENT), op: 'read' },
     });
   for (const directive of new Set(directivesIn(rule.path))) {
     if (!isKnownDirective(directive))
       findings.push({
         lint: 'template-unknown',
-        message: `Vault has no value for {{${directive}}}, so it ignores the rule. Use a valid one, for example {{identity.entity.id}}.`,
+        message: `Vault has no value for {{${directive}}}, so it ignores the rule. ${advise('Use a valid one, for example {{identity.entity.id}}.')}`,
       });
     else if (BY_NAME.test(directive) && rule.path !== OWN_ENTITY)
       findings.push({

@@ -1,6 +1,8 @@
 import { UserError } from '../../user-error';
 import { Acl, type MergedRule, type Policy } from './acl';
 import { type Finding, placeOfMerged as placeOf } from './finding';
+import { adviceToGrant, adviceToRemove, policiesWith } from './internal/advice';
+import { isBuiltInRule, isDefaultPolicy } from './internal/default-policy';
 import { type Operation, operationsIn } from './operations';
 import { covers, foldersOf, meet, withSlash } from './overlap';
 import { compare, type Pattern } from './pattern';
@@ -76,7 +78,7 @@ function shadowingExact({ acl, relevant }: Context, wildcards: readonly MergedRu
   const rest = new Acl([{ name: 'wildcards', rules: wildcards.map(({ rule }) => rule) }]);
   return acl.rules.flatMap((exact): Finding | [] => {
     const { kind, literal: path } = exact.pattern;
-    if (kind !== 'exact' || denies(exact.rule) || path.startsWith('/')) return [];
+    if (kind !== 'exact' || denies(exact.rule) || path.startsWith('/') || isBuiltInRule(exact)) return [];
     const decides = (op: Operation) => {
       const bare = /^(list|subscribe)$/.test(op) && path.endsWith('/') ? byPath.get(path.slice(0, -1)) : undefined;
       const by = bare?.pattern.kind === 'exact' ? bare : rest.decide({ path, op }).by;
@@ -92,9 +94,26 @@ function shadowingExact({ acl, relevant }: Context, wildcards: readonly MergedRu
     if (!op) return [];
     const message =
       `The rule hides ${nameOf(next)}, which grants ${missing.join(', ')}: an exact path has priority over wildcards. ` +
-      `Add the missing capabilities, or deny the path.`;
+      hiddenRuleAdvice(exact, next);
     return { ...placeOf(exact), lint: 'shadowing-exact', message, witness: { path, op } };
   });
+}
+
+function hiddenRuleAdvice(exact: MergedRule, hidden: MergedRule): string {
+  const narrow = policiesWith(exact);
+  const [wide = '', ...others] = policiesWith(hidden);
+  // The wide policy alone already allows all that the copy allows.
+  if (others.length === 0 && !narrow.includes(wide) && !isDefaultPolicy(wide)) {
+    return (
+      `If that is not intended, copy the hidden rule to the path '${exact.pattern.path}' in the policy ${wide}. ` +
+      `Do not widen ${narrow.join(' or ')}: others can have it without ${wide}.`
+    );
+  }
+  return adviceToGrant(
+    'Narrow the wildcard, or deny the path. Add these capabilities only if everyone with this policy should have them.',
+    exact,
+    hidden,
+  );
 }
 
 function deadRules({ acl, relevant, near }: Context, wildcards: readonly MergedRule[]): readonly Finding[] {
@@ -103,8 +122,7 @@ function deadRules({ acl, relevant, near }: Context, wildcards: readonly MergedR
     const { kind, literal, segments } = dead.pattern;
     if (kind === 'exact') {
       if (!literal.startsWith('/')) return [];
-      const message =
-        'Vault removes leading slashes from requests, so the rule never applies. Write the path without them.';
+      const message = `Vault removes leading slashes from requests, so the rule never applies. ${adviceToGrant('Write the path without them.', dead)}`;
       return { ...placeOf(dead), lint: 'dead-rule', message, witness: { path: literal, op: 'read' } };
     }
     // A rule that covers this one also matches its shortest path. No literal segment equals the line break.
@@ -117,7 +135,7 @@ function deadRules({ acl, relevant, near }: Context, wildcards: readonly MergedR
     if (relevant({ lint: 'dead-rule', winner, loser: dead, path, operations: ['read'] }).length === 0) return [];
     const message =
       `The rule never applies, because ${nameOf(winner)} decides the same paths: ` +
-      `${compare(winner.pattern, dead.pattern).because}. Delete one of them.`;
+      `${compare(winner.pattern, dead.pattern).because}. ${adviceToRemove('Delete one of them.', dead, winner)}`;
     return { ...placeOf(dead), lint: 'dead-rule', message, witness: { path, op: 'read' } };
   });
 }
@@ -146,10 +164,14 @@ function listOrder(
     if (!inVault?.by || !inOpenbao?.by || inVault.allowed === inOpenbao.allowed) return [];
     const [op] = relevant({ lint: 'list-order', winner: inVault.by, loser: inOpenbao.by, path, operations: ['list'] });
     if (!op) return [];
+    const folder = path.slice(0, -1);
+    const advice = denies(inOpenbao.by.rule)
+      ? `Deny '${folder}' as well.`
+      : adviceToGrant(`Add a rule for '${folder}'.`, inOpenbao.by, inVault.by);
     const verb = (allowed: boolean) => (allowed ? 'allows' : 'refuses');
     const message =
       `Vault ${verb(inVault.allowed)} a list of '${path}', because of ${nameOf(inVault.by)}. OpenBao ${verb(inOpenbao.allowed)} it, ` +
-      `because of this rule. Add a rule for '${path.slice(0, -1)}'.`;
+      `because of this rule. ${advice}`;
     return { ...placeOf(inOpenbao.by), lint: 'list-order', message, witness: { path, op } };
   });
 }

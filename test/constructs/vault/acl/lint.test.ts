@@ -103,7 +103,8 @@ test('two policies that allow less together are a finding, with a request that s
     line: 1,
     message:
       'The rule allows less because of extra line 1 on the same path: the limits of each apply to both. For example, Vault refuses ' +
-      `update of 'a' with {"anything":"anything"}. Set the limits in one rule, or use another path.`,
+      `update of 'a' with {"anything":"anything"}. Keep base and extra as they are for their other holders. ` +
+      'Give this token one policy of its own instead of them.',
     witness: { path: 'a', op: 'update', data: { anything: 'anything' } },
   });
   expect(more).toEqual([]);
