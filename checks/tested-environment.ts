@@ -5,6 +5,7 @@ import { suggestion } from '../constructs/suggestion';
 import { UserError } from '../constructs/user-error';
 import { type Operation, operations } from '../constructs/vault/acl/operations';
 import { needsSudo } from '../constructs/vault/acl/sudo-paths';
+import { engineKind } from '../constructs/vault/internal/kinds/lookup';
 import { findProjectRoot } from '../synth/load-project';
 import { synthesize } from '../synth/synthesize';
 import { isInEngine } from './access/engine-path';
@@ -122,7 +123,7 @@ export class TestedEnvironment {
     const [endpoint = '', name = ''] = path.slice(`${mount?.path}/`.length).split('/');
     const paths = pathsIn(this.report);
     if (!mount || name === '' || paths.includes(path)) return;
-    const exists = mount.type.startsWith('kv')
+    const exists = engineKind(mount.type).kvVersion
       ? endpoint !== 'data' || this.principals.some(({ acl }) => acl.decide({ op: 'read', path }).allowed)
       : !/^((static-)?creds|sts|issue|sign|encrypt|decrypt)$/.test(endpoint) ||
         this.stacks.some((stack) =>

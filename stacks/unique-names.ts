@@ -1,8 +1,9 @@
-import { DefaultTokenResolver, StringConcat, TerraformResource, type TerraformStack, Token, Tokenization } from 'cdktf';
+import { TerraformResource, type TerraformStack } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import { Delivery } from '../constructs/delivery/delivery';
-import { type Identity, identityOf, type Named, type Neighbours } from '../constructs/terraform/identity';
+import { type Identity, identityOf } from '../constructs/terraform/identity';
 import { Workload } from '../constructs/vault/workload';
+import { inputsOf, ResourceReader } from './resource-reader';
 
 /**
  * Finds objects of Vault that two constructs would create under the same name, and mounts inside other mounts.
@@ -59,34 +60,21 @@ function mountsAbove(name: string): readonly string[] {
 
 /** Returns kind and name of the object that a construct creates, such as `policy 'shop'`. It resolves no tokens. */
 export function nameInVault(node: IConstruct): string | undefined {
-  return node instanceof TerraformResource ? identityOf(read(node, (token) => token))?.label : undefined;
+  return node instanceof TerraformResource ? identityOf(inputsOf(node))?.label : undefined;
 }
 
 type Claim = readonly [IConstruct, Pick<Identity, 'id' | 'label'>];
 
 function claimsIn(stack: TerraformStack): readonly Claim[] {
-  const resolver = new DefaultTokenResolver(new StringConcat());
-  const resolve = (token: string) => Tokenization.resolve(token, { scope: stack, resolver });
-  const nodes = stack.node.findAll();
-  const resources = new Map(
-    nodes.filter((one) => one instanceof TerraformResource).map((one) => [addressOf(one), one]),
-  );
-  const neighbours: Neighbours = (address) => {
-    const other = resources.get(address);
-    return other && read(other, resolve);
-  };
-  return nodes.flatMap((node): Claim[] => {
+  const reader = new ResourceReader(stack);
+  return stack.node.findAll().flatMap((node): Claim[] => {
     const label = nameInCluster(node);
     if (label) return [[node, { id: label, label }]];
     // Terraform gets no block for a resource that has moved to another.
     if (!(node instanceof TerraformResource) || Reflect.get(node, '_hasMoved')) return [];
-    const identity = identityOf(read(node, resolve), neighbours);
+    const identity = reader.identityOf(node);
     return identity && !isCall(node) ? [[node, identity]] : [];
   });
-}
-
-function addressOf({ terraformResourceType, friendlyUniqueId }: TerraformResource): string {
-  return `${terraformResourceType}.${friendlyUniqueId}`;
 }
 
 /** An endpoint that is neither read nor deleted, such as `sys/leases/tidy`, has no owner. */
@@ -98,22 +86,4 @@ function nameInCluster(node: IConstruct): string | undefined {
   if (node instanceof Delivery) return `Kubernetes Secret '${node.workload.namespace}/${node.secret}'`;
   if (node instanceof Workload) return `workload with the service account '${node.namespace}/${node.serviceAccount}'`;
   return undefined;
-}
-
-/** Reads the arguments of a resource from its inputs and overrides, which is much faster than synthesizing it. */
-function read(resource: TerraformResource, resolve: (token: string) => unknown): Named {
-  const { rawOverrides } = resource as unknown as { readonly rawOverrides: Readonly<Record<string, unknown>> };
-  const meta: Readonly<Record<string, unknown>> = {
-    count: resource.count,
-    for_each: resource.forEach,
-    provider: resource.provider?.fqn,
-  };
-  const argument = (name: string) => {
-    const [first = '', nested] = name.split('.');
-    const input = `${first.replace(/_(\w)/g, (_, letter) => letter.toUpperCase())}Input`;
-    const candidates = [rawOverrides[first], meta[first] ?? Reflect.get(resource, input)];
-    const value = candidates.map((one) => (nested ? one?.[nested] : one)).find((one) => one !== undefined);
-    return typeof value === 'string' && Token.isUnresolved(value) ? resolve(value) : value;
-  };
-  return { type: resource.terraformResourceType, argument };
 }

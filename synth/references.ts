@@ -1,3 +1,4 @@
+import { createsMount } from '../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedElement, SynthesizedStack } from './synthesized-stack';
 
 /** Resolves references between the resources of one stack, as far as their values are known before Terraform runs. */
@@ -11,8 +12,14 @@ export class References {
 
   /** The value of the attribute that an expression refers to. Other values, and attributes that only Terraform can resolve, stay as they are. */
   text(value: unknown): string {
-    const known = this.element(value)?.config[attributeIn(value)!.name];
-    return String(known ?? value);
+    const element = this.element(value);
+    if (!element) return String(value);
+    const { name } = attributeIn(value)!;
+    // A mount can have its path by default, and its ID is its path.
+    const isMountPath = createsMount(element.type) && /^(id|path|backend)$/.test(name);
+    return String(
+      element.config[name] ?? (isMountPath ? this.stack.identityOf(element)?.names[0] : undefined) ?? value,
+    );
   }
 
   texts(value: unknown): readonly string[] {

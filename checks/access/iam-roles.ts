@@ -1,5 +1,6 @@
 import { References } from '../../synth/references';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import { roleLoginsOf } from './logins';
 
 /** IAM roles with access to Vault, by ARN, and what they can do. Whoever can assume them has this access too. */
 export function iamRolesOf(stacks: readonly SynthesizedStack[]): ReadonlyMap<string, readonly string[]> {
@@ -11,8 +12,7 @@ export function iamRolesOf(stacks: readonly SynthesizedStack[]): ReadonlyMap<str
       if (!String(config['policy_arn']).endsWith('/AmazonEKSClusterAdminPolicy')) continue;
       add(references.text(config['principal_arn']), 'administers the cluster');
     }
-    for (const { config } of stack.resources('vault_aws_auth_backend_role')) {
-      const at = `auth/${references.text(config['backend'])}/role/${references.text(config['role'])}`;
+    for (const [{ config }, { at }] of roleLoginsOf(stack, references)) {
       for (const arn of references.texts(config['bound_iam_principal_arns'])) add(arn, `logs in at ${at}`);
     }
   }

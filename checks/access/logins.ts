@@ -1,8 +1,10 @@
+import { authKind, vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 import { References } from '../../synth/references';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Block, isBlock } from '../../synth/terraform-json';
 import { type Membership, membershipsOf } from './groups';
 import { type MethodLogin, methodLoginsOf, policiesIn } from './method-logins';
+import { mountFor } from './mounts';
 
 /** A way to get a token: a role of an auth method, or what takes its place, such as a GitHub team or the method itself. */
 export interface Login {
@@ -42,9 +44,6 @@ export type PolicyOrigin = {
     }
 );
 
-const roleTypes = /^vault_(\w+_auth_backend_(role|user|group)|github_(team|user))$/;
-const nameArguments = ['role_name', 'role', 'team', 'user', 'name', 'groupname', 'group_name', 'username'];
-
 /** Every login that the stacks of an environment define. A role whose users can be in several groups is one login for each. */
 export function loginsOf(stacks: readonly SynthesizedStack[]): readonly Login[] {
   const ofMethods = stacks.flatMap((stack) => {
@@ -73,7 +72,7 @@ export function roleLoginsOf(
   stack: SynthesizedStack,
   references: References,
 ): readonly (readonly [SynthesizedElement, Login])[] {
-  const elements = stack.allResources().filter(({ type }) => roleTypes.test(type));
+  const elements = stack.allResources().filter(({ type }) => vaultResources.get(type)?.isLogin);
   return elements.map((element) => [element, loginBy(element, references)]);
 }
 
@@ -88,17 +87,17 @@ function loginAtMethod({ at, method, config, accounts }: MethodLogin, references
   };
 }
 
-function loginBy({ type, config }: SynthesizedElement, references: References): Login {
-  const [, method = '', kind] = /^vault_([a-z]+)_.*?([a-z]+)$/.exec(type)!;
-  const mount = references.text(config['backend'] ?? config['path'] ?? config['mount'] ?? method);
-  const name = nameArguments.map((argument) => config[argument]).find((value) => value !== undefined);
+function loginBy(element: SynthesizedElement, references: References): Login {
+  const { type, config } = element;
+  const { path: folder, name = '' } = vaultResources.get(type)!;
+  const mount = mountFor(element, references)!;
   const policies = policiesIn(config, references);
   // The teams and users of GitHub have this setting on their auth method.
   const noDefault =
     config['token_no_default_policy'] ?? references.element(config['backend'])?.config['token_no_default_policy'];
   return {
-    at: `auth/${mount}/${method === 'github' ? `map/${kind}s` : kind}/${references.text(name)}`,
-    method: config['role_type'] === 'oidc' ? 'oidc' : method,
+    at: `${mount.path}/${folder}/${references.text(config[name])}`,
+    method: authKind(mount.type).loginType?.(config) ?? mount.type,
     bound: conditionsIn(config, (value) => references.text(value)),
     policies: sorted(policies.filter((policy) => policy !== 'default')),
     defaultPolicy: noDefault !== true || policies.includes('default'),

@@ -1,7 +1,8 @@
+import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 import type { References } from '../../synth/references';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Block, blocks, texts } from '../../synth/terraform-json';
-import { createdMount } from '../owners/mounts';
+import { mountFor } from './mounts';
 
 /** Arguments and fields of requests that name the policies of tokens. */
 export const policyArgument = /^((token_|allowed_|unregistered_user_)?policies|allowed_policies_glob)$/;
@@ -27,18 +28,19 @@ export function methodLoginsOf(stack: SynthesizedStack, references: References):
     const given = accountArguments.filter((name) => config[name]);
     return { at, method, config, accounts: given.map((name) => `${name} ${references.text(config[name])}`) };
   };
-  const methods = stack
-    .allResources()
-    .filter(({ type }) => type.endsWith('_auth_backend'))
-    .map((one) =>
-      login(createdMount(stack, one) ?? 'auth/?', String(one.config['type'] ?? one.type.split('_')[1]), one.config),
-    );
-  // The resource for Okta can contain its groups and users.
-  const inline = methods.flatMap(({ at, method, config }) =>
-    ['group', 'user'].flatMap((kind) =>
-      blocks(config[kind]).map((one) => login(`${at}/${kind}/${one['group_name'] ?? one['username']}`, method, one)),
-    ),
-  );
+  const methods: MethodLogin[] = [];
+  const inline: MethodLogin[] = [];
+  for (const resource of stack.allResources()) {
+    const described = vaultResources.get(resource.type);
+    const mount = described?.place === 'auth method' && mountFor(resource, references);
+    if (!mount) continue;
+    methods.push(login(mount.path, mount.type, resource.config));
+    for (const [argument, type] of Object.entries(described.inline ?? {})) {
+      const { path: folder, name = '' } = vaultResources.get(type)!;
+      for (const block of blocks(resource.config[argument]))
+        inline.push(login(`${mount.path}/${folder}/${block[name]}`, mount.type, block));
+    }
+  }
   // RADIUS and userpass have no resources of their own.
   const written = stack.resources('vault_generic_endpoint').flatMap((endpoint) => {
     const body = endpointBody(endpoint);

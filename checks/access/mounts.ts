@@ -1,5 +1,6 @@
+import { createsMount, mountOfResource } from '../../constructs/vault/internal/kinds/lookup';
 import { References } from '../../synth/references';
-import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 
 /** A secrets engine or an auth method. */
 export interface Mount {
@@ -19,28 +20,20 @@ export const builtInMounts: readonly Mount[] = [
   { path: 'auth/token', type: 'token' },
 ];
 
-/** Types of mounts by resource type. Other resources have an argument `type`. */
-const types: Readonly<Record<string, string>> = {
-  vault_aws_secret_backend: 'aws',
-  vault_azure_secret_backend: 'azure',
-  vault_database_secrets_mount: 'database',
-  vault_github_auth_backend: 'github',
-  vault_jwt_auth_backend: 'jwt',
-  vault_ldap_auth_backend: 'ldap',
-  vault_okta_auth_backend: 'okta',
-};
+/** Returns the mount that a resource creates or writes into. */
+export function mountFor({ type, config }: SynthesizedElement, references: References): Mount | undefined {
+  const text = (argument: string): string | undefined =>
+    config[argument] ? references.inText(String(config[argument])) : undefined;
+  const mount = mountOfResource(type, text);
+  return mount && { path: mount.isAuthMethod ? `auth/${mount.path}` : mount.path, type: mount.type };
+}
 
 export function mountsOf(stacks: readonly SynthesizedStack[]): readonly Mount[] {
   const found = stacks.flatMap((stack) => {
     const references = new References(stack);
-    const resources = [...Object.keys(types), 'vault_mount', 'vault_auth_backend'].flatMap((type) =>
-      stack.resources(type),
-    );
-    return resources.map(({ type: resource, config }) => {
-      const type = types[resource] ?? references.text(config['type']);
-      const path = references.text(config['path'] ?? type);
-      return { path: resource.includes('_auth_') ? `auth/${path}` : path, type };
-    });
+    return stack
+      .allResources()
+      .flatMap((resource) => (createsMount(resource.type) && mountFor(resource, references)) || []);
   });
   return [...builtInMounts, ...found.sort((a, b) => (a.path < b.path ? -1 : 1))];
 }

@@ -1,10 +1,11 @@
 // Compares the recorded resources of one environment with its stacks.
 import { isDeepStrictEqual } from 'node:util';
 import { isMount } from '../../constructs/terraform/identity';
+import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 import { type ProjectRecord, type RecordedResource, typeOf } from '../../synth/record';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import { claimedNames } from './claimed-names';
-import { fixedArguments } from './fixed-arguments';
+import { protectedTypes } from '../guardrails/rules/data-survives';
+import { fixedArgumentsOf } from './fixed-arguments';
 import { entryOf } from './record';
 import type { Refusal } from './refusal';
 import { changedSources } from './secret-sources';
@@ -34,7 +35,11 @@ export function refusedResources(
   stacks: readonly SynthesizedStack[],
 ): readonly Omit<Refusal, 'environment'>[] {
   const before = stacks.flatMap(({ part }) =>
-    Object.entries(recorded[part] ?? {}).map(([address, one]) => ({ ...one, part, address, type: typeOf(address) })),
+    Object.entries(recorded[part] ?? {}).map(([address, resource]) => {
+      const type = typeOf(address);
+      // An earlier release can have recorded the type without protection.
+      return { ...resource, part, address, type, data: resource.data === true || protectedTypes.includes(type) };
+    }),
   );
   const program = programOf(stacks, before);
   const refused = before.flatMap((was) => {
@@ -69,29 +74,27 @@ function changesOf(was: Entry, is: Entry, { byId }: Program): readonly Reason[] 
   if (sources.length > 0) return sources;
   if (was.data && was.id !== undefined && is.id !== undefined && was.id !== is.id) return [renamed(was, is)];
   const facts = [was.facts ?? {}, is.facts ?? {}] as const;
-  return fixedArguments
-    .filter(({ types }) => types.test(was.type))
-    .flatMap(({ names, allows, why, steps }) => {
-      const changed = names.flatMap((name) => {
-        const [before, now] = [was.facts?.[name], is.facts?.[name]];
-        if (before === undefined || now === undefined || isDeepStrictEqual(before, now)) return [];
-        return allows?.({ before, now, facts, exists: (id) => byId.has(id) }) ? [] : changeText(name, before, now);
-      });
-      if (changed.length === 0) return [];
-      return {
-        problem: `${changed.join(' ')} ${why}`,
-        steps: typeof steps === 'function' ? steps(was.id ?? '', facts[1]) : steps,
-      };
+  return fixedArgumentsOf(was.type).flatMap(({ names, allows, why, steps }) => {
+    const changed = names.flatMap((name) => {
+      const [before, now] = [was.facts?.[name], is.facts?.[name]];
+      if (before === undefined || now === undefined || isDeepStrictEqual(before, now)) return [];
+      return allows?.({ before, now, facts, exists: (id) => byId.has(id) }) ? [] : changeText(name, before, now);
     });
+    if (changed.length === 0) return [];
+    return {
+      problem: `${changed.join(' ')} ${why}`,
+      steps: typeof steps === 'function' ? steps(was.id ?? '', facts[1]) : steps,
+    };
+  });
 }
 
 /** Another resource gets a name that Vault has given to this one. */
 function passedOn(was: Entry, is: Entry | undefined, { byAddress }: Program): readonly Reason[] {
-  const rule = claimedNames.find(({ types }) => types.test(was.type));
+  const rule = vaultResources.get(was.type)?.claims;
   const name = rule?.name(was);
   if (!rule || name === undefined || (is && rule.name(is) === name)) return [];
   const heir = [...byAddress.values()].find(
-    (one) => one.id !== was.id && rule.types.test(one.type) && rule.name(one) === name,
+    (one) => one.id !== was.id && vaultResources.get(one.type)?.claims === rule && rule.name(one) === name,
   );
   if (!heir) return [];
   return [

@@ -1,11 +1,11 @@
 import type { Environment } from '../../config/environment';
 import { digestOf, named } from '../../constructs/terraform/identity';
+import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 import type { Facts, ProjectRecord, RecordedResource } from '../../synth/record';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { blocks, texts } from '../../synth/terraform-json';
 import { protectedTypes } from '../guardrails/rules/data-survives';
-import { claimedNames } from './claimed-names';
-import { fixedArguments } from './fixed-arguments';
+import { fixedArgumentsOf } from './fixed-arguments';
 import { fixedFields } from './fixed-fields';
 import { sourcesOf } from './secret-sources';
 
@@ -72,9 +72,8 @@ function holdsData({ type, config }: SynthesizedElement): boolean {
 /** Leaves out arguments whose changes Terraform ignores, and those that only Terraform can compute. */
 function factsOf({ type, config }: SynthesizedElement): Facts {
   const ignored = blocks(config['lifecycle']).flatMap((one) => texts(one['ignore_changes']));
-  const values = [...fixedArguments, ...claimedNames]
-    .filter(({ types }) => types.test(type))
-    .flatMap(({ names }) => names)
+  const values = [...fixedArgumentsOf(type), vaultResources.get(type)?.claims]
+    .flatMap((rule) => rule?.names ?? [])
     .filter((name) => !ignored.includes('all') && !ignored.includes(name))
     .map((name) => [name, short(named(type, config).argument(name)) ?? null]);
   return Object.fromEntries(values.filter(([, value]) => !/\$\{\w+[.(]/.test(JSON.stringify(value))));

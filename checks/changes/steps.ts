@@ -1,4 +1,7 @@
 // The steps for changes that an apply cannot make. docs/operation/changes.md lists these changes.
+
+import { engineKind, vaultResources } from '../../constructs/vault/internal/kinds/lookup';
+import { applyAsBreakGlass } from '../../constructs/vault/internal/kinds/steps';
 import type { Facts } from '../../synth/record';
 import { shellWord } from './refusal';
 
@@ -10,16 +13,14 @@ interface Holder {
   readonly facts?: Facts;
 }
 
-const asBreakGlass =
-  'Approve the change. Before you merge it, apply the stack as break-glass: npx strongroom apply <environment> <stack>';
-
 /** Deleting a mount comes first: CI may not, and Vault revokes the leases of a mount only while it has its connections. */
 export function removalSteps({ type, id = '', facts }: Holder): readonly string[] {
   const [, kind = '', path = ''] = /^sys\/(mounts|auth|audit)\/(.+)$/.exec(id) ?? [];
   const command = { mounts: 'secrets', auth: 'auth', audit: 'audit' }[kind];
   const copy = 'Move its clients away, and copy the data that you still need.';
-  // The provider fails to plan these mounts once they are gone.
-  if (facts?.['type'] === 'pki' || type === 'vault_azure_secret_backend') return [copy, asBreakGlass];
+  const described = vaultResources.get(type);
+  const mountType = String(facts?.['type'] ?? described?.mountType);
+  if (described?.place === 'engine' && engineKind(mountType).planNeedsMount) return [copy, applyAsBreakGlass];
   if (command) {
     const folder = path.slice(0, path.lastIndexOf('/') + 1);
     return [
@@ -31,35 +32,13 @@ export function removalSteps({ type, id = '', facts }: Holder): readonly string[
         : []),
     ];
   }
-  if (type === 'vault_database_secret_backend_connection') {
-    const mount = id.slice(0, id.lastIndexOf('/config/'));
-    return [
-      `As break-glass, revoke the leases of each of its roles: vault lease revoke -sync -prefix ${mount}/creds/<role>`,
-      "Only Vault has the password of the connection's user. Drop that user in the database. If a new connection takes it, give it a new password instead.",
-      asBreakGlass,
-    ];
-  }
-  if (type === 'vault_transit_secret_backend_key') {
-    return [
-      'Encrypt its data with another key. Nobody can decrypt it afterwards.',
-      `As break-glass, allow the deletion: vault write ${id}/config deletion_allowed=true`,
-      asBreakGlass,
-    ];
-  }
-  const key = id.replace(/\/issuer\/([^/]+)$/, '/key/$1');
-  if (/^vault_pki_secret_backend_(issuer|intermediate_cert_request)$/.test(type) && key) {
-    return [
-      'Wait until its last certificate has expired. Nobody can revoke one afterwards.',
-      asBreakGlass,
-      `As break-glass, delete its private key: vault delete ${key}`,
-    ];
-  }
+  if (described?.removal) return described.removal(id || '<path>');
   if (type === 'aws_s3_bucket')
-    return [copy, 'Empty the bucket. S3 refuses that until the last lock has ended.', asBreakGlass];
+    return [copy, 'Empty the bucket. S3 refuses that until the last lock has ended.', applyAsBreakGlass];
   // The namespace has Helm's record of a release, without which Helm cannot delete the rest.
   if (type === 'kubernetes_namespace_v1')
-    return [copy, `${asBreakGlass}. First apply the later stacks that had something in it, such as operations.`];
-  if (type.startsWith('aws_')) return [copy, asBreakGlass];
+    return [copy, `${applyAsBreakGlass}. First apply the later stacks that had something in it, such as operations.`];
+  if (type.startsWith('aws_')) return [copy, applyAsBreakGlass];
   return [
     copy,
     'After the approval, apply with an identity that can delete it, as docs/operation/changes.md describes.',
@@ -67,12 +46,10 @@ export function removalSteps({ type, id = '', facts }: Holder): readonly string[
 }
 
 export function renamingSteps({ type }: Holder): readonly string[] {
-  const isGeneration = /^vault_pki_secret_backend_(?!root_cert)/.test(type);
   return [
     'Restore the old name, and add a second construct with the new name. Apply.',
-    isGeneration
-      ? 'Make the new generation the default, and retire the old one.'
-      : 'Give the clients access to both, fill the new one, and move the clients to it.',
+    vaultResources.get(type)?.switchOver ??
+      'Give the clients access to both, fill the new one, and move the clients to it.',
     'Remove the old construct. That is refused with its own steps.',
   ];
 }

@@ -1,4 +1,6 @@
 import { builtInPolicies, fingerprint, type Role } from '../../constructs/compliance/declared';
+import { authKind } from '../../constructs/vault/internal/kinds/lookup';
+import { roleKey } from '../../constructs/vault/internal/kinds/roles';
 import { authority } from './authorities';
 import type { ComplianceCheck, Read } from './check';
 import { failure, judge, ok } from './finding';
@@ -79,8 +81,6 @@ const policies: ComplianceCheck = {
 /** Limit of the server, which an auth method can override. */
 const MAX_TTL_SECONDS = 24 * 3600;
 
-const roleFolders: Readonly<Record<string, string>> = { token: 'roles', github: 'map/teams' };
-
 const logins: ComplianceCheck = {
   id: 'logins',
   why: 'The roles of auth methods decide what a token can do, and for how long.',
@@ -90,23 +90,49 @@ const logins: ComplianceCheck = {
     const differences = await compare(paths, { token: {}, ...declared.logins }, 'auth/', async (path, roles) => {
       const { type, config } = mounts[`${path}/`];
       const longest = Math.max(config.default_lease_ttl, config.max_lease_ttl);
-      const folder = `auth/${path}/${roleFolders[type] ?? 'role'}`;
-      const users = type === 'github' ? await list(read, `auth/${path}/map/users`) : [];
       return [
         ...(longest > MAX_TTL_SECONDS ? [`auth/${path} allows tokens for ${longest} s`] : []),
-        ...users.map((user) => `auth/${path}/map/users/${user} is not in the program`),
-        ...(await compare<Role>(await list(read, folder), roles, `${folder}/`, async (role, tokens) => {
-          const { data } = await read(`${folder}/${role}`);
-          return Object.entries(tokens).flatMap(([field, value]) => {
-            const [found, expected] = [data[field], value].map((one) => JSON.stringify(one));
-            return found === expected ? [] : `${folder}/${role} has ${field} ${found} instead of ${expected}`;
-          });
-        })),
+        ...(await roleDifferences(read, `auth/${path}`, type, roles)),
       ];
     });
     return judge(differences, `${paths.length} auth methods as in the program`, undo(declared.environment));
   },
 };
+
+async function roleDifferences(
+  read: Read,
+  mount: string,
+  type: string,
+  declared: Readonly<Record<string, Role>>,
+): Promise<readonly string[]> {
+  const kind = authKind(type);
+  const missing = new Map(Object.entries(declared));
+  const differences: string[] = [];
+  for (const folder of kind.roleFolders) {
+    for (const name of await list(read, `${mount}/${folder}`)) {
+      const [path, key] = [`${mount}/${folder}/${name}`, roleKey(kind, folder, name)];
+      const role = missing.get(key);
+      missing.delete(key);
+      if (role) differences.push(...fieldDifferences(path, (await read(path)).data, role));
+      else differences.push(`${path} is not in the program`);
+    }
+  }
+  const pathOf = (key: string): string => (key.includes('/') ? key : `${kind.roleFolders[0]}/${key}`);
+  return [...[...missing.keys()].map((key) => `${mount}/${pathOf(key)} is missing`), ...differences];
+}
+
+function fieldDifferences(path: string, data: Readonly<Record<string, unknown>>, role: Role): readonly string[] {
+  // Vault returns a list in any order, or as text with commas.
+  const comparable = (value: unknown): string =>
+    String(value ?? '')
+      .toLowerCase()
+      .split(',')
+      .sort()
+      .join();
+  return Object.entries(role)
+    .filter(([field, value]) => comparable(data[field]) !== comparable(value))
+    .map(([field, value]) => `${path} has ${field} ${JSON.stringify(data[field])} instead of ${JSON.stringify(value)}`);
+}
 
 export const complianceChecks = { seal, audit, tls, shares, policies, logins, rotation, secrets, authority } as const;
 

@@ -1,26 +1,28 @@
+import { createsMount, type VaultResource, vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { argumentsOf, knownText, perEnvironment, stacksByName } from './owner';
-import { type VaultType, vaultTypes } from './vault-types';
 
 /** Vault has them from the start, so no tenant can own them. */
 const builtIn = /^(auth$|(sys|identity|cubbyhole|auth\/token)(\/|$))/;
+
+/** Where the resources of a type write. */
+export type Target = Pick<VaultResource, 'place' | 'argument' | 'fallback'>;
 
 /** Returns the API path that an element creates or writes below, such as `auth/kubernetes`. Returns undefined if it is unknown. */
 export function pathOf(
   stack: SynthesizedStack,
   element: SynthesizedElement,
-  { place, argument, fallback }: Omit<VaultType, 'analysed'>,
+  { place, argument, fallback }: Target,
 ): string | undefined {
   const config = argumentsOf(element);
   const ofType = place === 'auth method' && config['type'];
-  const path = knownText(stack, config[argument] || ofType || fallback);
+  const path = knownText(stack, config[argument] || fallback || ofType || '');
   return path === undefined || place.endsWith('engine') ? path : `auth/${path}`;
 }
 
 /** Returns the path of the mount that a resource creates. */
 export function createdMount(stack: SynthesizedStack, resource: SynthesizedElement): string | undefined {
-  const type = vaultTypes.get(resource.type);
-  return type?.place === 'engine' || type?.place === 'auth method' ? pathOf(stack, resource, type) : undefined;
+  return createsMount(resource.type) ? pathOf(stack, resource, vaultResources.get(resource.type)!) : undefined;
 }
 
 const mountsIn = perEnvironment((stacks) =>

@@ -1,8 +1,8 @@
-import { authMethods } from '../../checks/access/live/auth-methods';
 import { denial, type VaultContents } from '../../checks/access/live/contents';
 import { UserError } from '../../constructs/user-error';
 import { PolicyDocument } from '../../constructs/vault/acl/policy-document';
 import type { PolicyRule } from '../../constructs/vault/acl/rule';
+import { authKinds } from '../../constructs/vault/internal/kinds/index';
 import { authRules, commonRules } from '../live/least-policy';
 import { printable } from '../output';
 import { engineRules } from './read-engine';
@@ -67,7 +67,7 @@ function neededPolicy(vault: VaultContents, paths: readonly string[], withSecret
 /** Returns rules for auth methods of every type, at any path of up to `depth` segments. `auth/*` would expose the role IDs of AppRole. */
 function anyAuthRules(depth: number): readonly PolicyRule[] {
   const paths = Array.from({ length: depth }, (_, index) => `${'+/'.repeat(index)}+`);
-  const rules = paths.flatMap((path) => [...authMethods.keys()].flatMap((type) => authRules({ path, type })));
+  const rules = paths.flatMap((path) => authKinds.flatMap(({ type }) => authRules({ path, type })));
   // These rules overlap, and Vault applies only one rule to a request. So each has both capabilities.
   return rules.map(({ path }) => ({ path, capabilities: ['read', 'list'] }));
 }

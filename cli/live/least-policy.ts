@@ -1,7 +1,7 @@
-import { authMethods } from '../../checks/access/live/auth-methods';
 import type { LiveMount } from '../../checks/access/live/contents';
 import { PolicyDocument } from '../../constructs/vault/acl/policy-document';
 import type { PolicyRule } from '../../constructs/vault/acl/rule';
+import { authKind, isDescribedAuthType } from '../../constructs/vault/internal/kinds/lookup';
 import type { LiveVault } from './connection';
 import { childrenOf, readMounts } from './read-vault';
 import { Reader } from './reader';
@@ -44,9 +44,10 @@ export const commonRules: readonly PolicyRule[] = [
 
 /** Returns the rules that `readVault` needs for one auth method. */
 export function authRules({ path, type }: Pick<LiveMount, 'path' | 'type'>): readonly PolicyRule[] {
-  const { folders = [], config } = authMethods.get(type) ?? {};
+  if (!isDescribedAuthType(type)) return [];
+  const { roleFolders, reportedSetting: config, hasNestedNames } = authKind(type);
   // Names from a directory can have slashes. Below an AppRole, `*` would match its role ID too.
-  const names = /^(ldap|okta|radius|kerberos)$/.test(type) ? '*' : '+';
-  const rules = folders.flatMap((folder) => folderRules(`auth/${path}/${folder}`, names));
+  const names = hasNestedNames ? '*' : '+';
+  const rules = roleFolders.flatMap((folder) => folderRules(`auth/${path}/${folder}`, names));
   return config ? [...rules, { path: `auth/${path}/${config}`, capabilities: ['read'] }] : rules;
 }

@@ -1,4 +1,3 @@
-import { authMethods } from '../../checks/access/live/auth-methods';
 import type {
   Data,
   LiveAlias,
@@ -8,6 +7,7 @@ import type {
   LiveMount,
   VaultContents,
 } from '../../checks/access/live/contents';
+import { authKind, isDescribedAuthType } from '../../constructs/vault/internal/kinds/lookup';
 import type { LiveVault } from './connection';
 import { type OnProgress, Reader } from './reader';
 
@@ -63,13 +63,13 @@ export async function readMounts(reader: Reader, table: 'sys/mounts' | 'sys/auth
 }
 
 async function readAuth(reader: Reader, mount: LiveMount): Promise<LiveAuth> {
-  const [method, at] = [authMethods.get(mount.type), `auth/${mount.path}`];
-  if (!method) {
+  const [method, at] = [authKind(mount.type), `auth/${mount.path}`];
+  if (!isDescribedAuthType(mount.type)) {
     reader.unreadable.push({ path: `${at}/`, reason: `the plugin '${mount.type}' is not a built-in auth method` });
     return { ...mount, roles: [] };
   }
-  const config = method.config && (await reader.read(`${at}/${method.config}`));
-  const inFolders = method.folders.map((folder) =>
+  const config = method.reportedSetting && (await reader.read(`${at}/${method.reportedSetting}`));
+  const inFolders = method.roleFolders.map((folder) =>
     reader.each(`${at}/${folder}`, (data, name) => ({ folder, name, data })),
   );
   return { ...mount, ...(config && { config }), roles: (await Promise.all(inFolders)).flat() };

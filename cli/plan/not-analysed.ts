@@ -3,8 +3,8 @@ import { isHarmlessEndpoint } from '../../checks/guardrails/rules/generic-endpoi
 import { statements } from '../../checks/guardrails/rules/policy-statements';
 import { objectsOf, printsItsValues } from '../../checks/owners/kubernetes-objects';
 import { isDeliveries } from '../../checks/owners/namespaces';
-import { vaultTypes } from '../../checks/owners/vault-types';
 import { groupBy } from '../../constructs/vault/acl/group-by';
+import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
 import { leaves } from '../../synth/terraform-json';
 import type { Plan, ResourceChange } from '../clients/terraform';
@@ -75,7 +75,7 @@ function isAnalysed(resource: SynthesizedElement, change: ResourceChange): boole
   if (type === 'vault_generic_endpoint') return isHarmlessEndpoint(String(config['path']));
   if (type === 'vault_pki_secret_backend_config_acme') return config['enabled'] === false;
   if (type === 'helm_release') return unknownObjects(resource, change) !== undefined;
-  return type === 'terraform_data' || vaultTypes.get(type)?.analysed === true;
+  return type === 'terraform_data' || vaultResources.get(type)?.analysed === true;
 }
 
 /** Kinds that give no access. */

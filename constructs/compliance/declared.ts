@@ -5,7 +5,7 @@ export interface Declared {
   readonly environment: string;
   /** {@link fingerprint} of each policy, by name. */
   readonly policies: Readonly<Record<string, string>>;
-  /** Roles by name, for the path of each auth method. */
+  /** Roles by name, for the path of each auth method. A role outside the method's first folder has its path: `users/al`. */
   readonly logins: Readonly<Record<string, Readonly<Record<string, Role>>>>;
   /** Age at which a secret is overdue, by the path of its metadata. */
   readonly rotationDays: Readonly<Record<string, number>>;

@@ -1,4 +1,6 @@
 import { createHash } from 'node:crypto';
+import { vaultResources } from '../vault/internal/kinds/lookup';
+import type { ResourceDescription } from '../vault/internal/kinds/resource';
 import { caseless, kinds } from './identity-kinds';
 
 /** What Vault, Kubernetes or AWS knows an object by. Two resources with the same `id` overwrite and delete each other's object. */
@@ -41,11 +43,11 @@ export function named(type: string, config: object): Named {
  */
 export function identityOf(resource: Named, neighbours: Neighbours = () => undefined, depth = 0): Identity | undefined {
   const kind = kindOf(resource.type);
-  if (!kind || ['count', 'for_each'].some((name) => isGiven(resource.argument(name)))) return undefined;
+  if (!kind?.identity || ['count', 'for_each'].some((name) => isGiven(resource.argument(name)))) return undefined;
   const known = (value: unknown) => textOf(value, neighbours, depth + 1);
   const parts: (string | undefined)[] = [];
-  const path = kind.path.replace(PART, (_, names: string, fallback?: string) => {
-    const values = names.split('|').map((name) => resource.argument(name));
+  const path = kind.identity((names, fallback) => {
+    const values = [names].flat().map((name) => resource.argument(name));
     parts.push(known(values.find(isGiven) ?? fallback));
     return parts.at(-1) ?? '';
   });
@@ -96,17 +98,22 @@ function textOf(value: unknown, neighbours: Neighbours, depth: number): string |
   return EXPRESSION.test(text) ? undefined : text.trim().replace(/^\/+|\/+$/g, '');
 }
 
-interface Kind {
-  readonly path: string;
-  readonly noun: string | undefined;
-}
+type Kind = Pick<ResourceDescription, 'identity' | 'noun'>;
 
-const byType = new Map<string, Kind | undefined>();
+const byType = new Map<string, Kind | undefined>(vaultResources);
 
 function kindOf(type: string): Kind | undefined {
-  if (!byType.has(type)) {
-    const row = kinds.find(([types]) => types.test(type));
-    byType.set(type, row && { path: type.replace(row[0], row[1]), noun: row[2] && type.replace(row[0], row[2]) });
-  }
+  if (!byType.has(type)) byType.set(type, kindOutsideVault(type));
   return byType.get(type);
+}
+
+function kindOutsideVault(type: string): Kind | undefined {
+  const row = kinds.find(([types]) => types.test(type));
+  if (!row) return undefined;
+  const [types, pattern, noun] = row;
+  const path = type.replace(types, pattern);
+  return {
+    identity: (read) => path.replace(PART, (_, name: string, fallback?: string) => read(name, fallback)),
+    ...(noun && { noun: type.replace(types, noun) }),
+  };
 }

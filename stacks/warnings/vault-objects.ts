@@ -3,6 +3,7 @@ import type { IConstruct } from 'constructs';
 import { suggestion } from '../../constructs/suggestion';
 import { surroundingsOf } from '../../constructs/surroundings';
 import { ExistingAuth } from '../../constructs/vault/auth/existing-auth';
+import { createsMount, vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 import type { MountFolders } from '../../policies/mounts';
 import { foldersOf, mountsIn } from '../mounts';
 import { nameInVault } from '../unique-names';
@@ -13,11 +14,19 @@ const references: readonly (readonly [type: RegExp, input: string, kind: string]
   [/^data\.vault_identity_group$/, 'groupNameInput', 'group'],
   [/^data\.vault_identity_entity$/, 'entityNameInput', 'entity'],
   [/^data\.vault_auth_backend$/, 'pathInput', 'auth method'],
-  [/^vault_(\w+_auth_backend_\w+|github_(team|user))$/, 'backendInput', 'auth method'],
-  [/^vault_\w+_secret_backend_\w+$/, 'backendInput', 'mount'],
   [/^vault_/, 'tokenPoliciesInput', 'policy'],
   [/^vault_/, 'policiesInput', 'policy'],
 ];
+
+function referencesOf(type: string): readonly { readonly input: string; readonly kind: string }[] {
+  const listed = references.flatMap(([types, input, kind]) => (types.test(type) ? { input, kind } : []));
+  const described = vaultResources.get(type);
+  if (!described?.mountType || createsMount(type)) return listed;
+  return [
+    { input: `${described.argument}Input`, kind: described.place === 'in engine' ? 'mount' : 'auth method' },
+    ...listed,
+  ];
+}
 
 /** Finds names of groups, policies and mounts that no stack of the environment creates. */
 export function* missingObjects(constructs: readonly IConstruct[]): Iterable<Warning> {
@@ -31,7 +40,7 @@ export function* missingObjects(constructs: readonly IConstruct[]): Iterable<War
   for (const one of constructs) {
     if (!(one instanceof TerraformResource || one instanceof TerraformDataSource)) continue;
     const type = `${one instanceof TerraformDataSource ? 'data.' : ''}${one.terraformResourceType}`;
-    for (const [, input, kind] of references.filter(([types]) => types.test(type))) {
+    for (const { input, kind } of referencesOf(type)) {
       const given: unknown = Reflect.get(one, input);
       if (Token.isUnresolved(given)) continue;
       for (const name of [given].flat()) {

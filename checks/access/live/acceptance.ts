@@ -1,14 +1,16 @@
 import { groupBy } from '../../../constructs/vault/acl/group-by';
+import type { AuthKind } from '../../../constructs/vault/internal/kinds/kind';
 import type { Data, LiveAlias } from './contents';
 import { listIn } from './policies';
 import { matchesGlob, type Role } from './roles';
 
 /** Whether the owner of an entity alias can log in with a role. Undefined if that depends on claims or labels that Vault does not store. */
-export function accepts(type: string, role: Data, alias: LiveAlias): boolean | undefined {
+export function accepts(kind: AuthKind, role: Data, alias: LiveAlias): boolean | undefined {
   const { name } = alias;
   const among = (list: unknown, value: string) => listIn(list).some((glob) => matchesGlob(glob, value));
-  if (type === 'token') return among(String(role['allowed_entity_aliases'] ?? '').toLowerCase(), name.toLowerCase());
-  if (type === 'kubernetes') {
+  if (kind.alias === 'choice of the caller')
+    return among(String(role['allowed_entity_aliases'] ?? '').toLowerCase(), name.toLowerCase());
+  if (kind.alias === 'service account') {
     // The alias is either `<namespace>/<name>` or a UID, and each role uses one of the two.
     if (name.includes('/') !== (role['alias_name_source'] === 'serviceaccount_name')) return false;
     const [namespace, account] = serviceAccountOf(alias);
@@ -17,7 +19,7 @@ export function accepts(type: string, role: Data, alias: LiveAlias): boolean | u
     if (among(role['bound_service_account_namespaces'], namespace)) return true;
     return role['bound_service_account_namespace_selector'] ? undefined : false;
   }
-  if (type !== 'jwt' && type !== 'oidc') return undefined;
+  if (kind.alias !== 'claim') return undefined;
   const claims = claimsOf(role);
   const isName = (wanted: unknown) =>
     role['bound_claims_type'] === 'glob' ? matchesGlob(String(wanted), name) : String(wanted) === name;
@@ -27,8 +29,8 @@ export function accepts(type: string, role: Data, alias: LiveAlias): boolean | u
 }
 
 /** Indexes the roles of an auth method. The returned function finds the roles for which `accepts` can be true, so the others are not tested. */
-export function candidatesAmong(type: string, roles: readonly Role[]): (alias: LiveAlias) => readonly Role[] {
-  if (type === 'kubernetes') {
+export function candidatesAmong(kind: AuthKind, roles: readonly Role[]): (alias: LiveAlias) => readonly Role[] {
+  if (kind.alias === 'service account') {
     const named = roles.flatMap((role) =>
       listIn(role.data['bound_service_account_names']).map((name) => ({ name, role })),
     );
@@ -39,7 +41,7 @@ export function candidatesAmong(type: string, roles: readonly Role[]): (alias: L
     };
   }
   const byNameAlone = ({ data }: Role) => claimsOf(data).every(([claim]) => claim === data['user_claim']);
-  const found = /^(jwt|oidc|token)$/.test(type) ? roles.filter(byNameAlone) : [];
+  const found = kind.alias === 'claim' || kind.alias === 'choice of the caller' ? roles.filter(byNameAlone) : [];
   return () => found;
 }
 

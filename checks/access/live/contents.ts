@@ -40,7 +40,7 @@ export interface LiveMount {
 }
 
 export interface LiveAuth extends LiveMount {
-  /** Configuration of the method, if `authMethods` has a path for it. Vault omits passwords. @default - none */
+  /** Configuration of the method, if its kind has a `reportedSetting`. Vault omits passwords. @default - none */
   readonly config?: Data;
   readonly roles: readonly LiveRole[];
 }

@@ -1,4 +1,5 @@
 import { Acl, type Policy } from '../../../constructs/vault/acl/acl';
+import { authKind } from '../../../constructs/vault/internal/kinds/lookup';
 import { References } from '../../../synth/references';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { type Block, isBlock } from '../../../synth/terraform-json';
@@ -96,13 +97,13 @@ function roleFacts({ auths }: VaultContents, stacks: readonly SynthesizedStack[]
     const references = new References(stack);
     const roles: readonly { readonly at: string; readonly method: string; readonly config: Block }[] = [
       ...roleLoginsOf(stack, references).map(([{ config }, login]) => ({ ...login, config })),
-      ...methodLoginsOf(stack, references).filter(({ at }) => /\/(user|group|role)s?\/[^/]+$/.test(at)),
+      ...methodLoginsOf(stack, references).filter(({ at, method }) =>
+        authKind(method).roleFolders.some((folder) => at.replace(/[^/]+$/, '').endsWith(`/${folder}/`)),
+      ),
     ];
-    return roles.map(({ at, method, config }) => {
-      const folder = { cert: 'certs', token: 'roles', cf: 'roles' }[method] ?? 'role';
-      const path = at.replace(/\/role(?=\/[^/]+$)/, `/${folder}`).replace(/\/(user|group)(?=\/[^/]+$)/, '/$1s');
+    return roles.map(({ at, config }) => {
       const facts = factsOf(config, policiesIn(config, references), (value) => references.inText(String(value)));
-      return [path.replace(/[^/]+$/, (name) => name.toLowerCase()), facts] as const;
+      return [at.replace(/[^/]+$/, (name) => name.toLowerCase()), facts] as const;
     });
   });
   return [new Map(found), new Map(wanted)];

@@ -66,12 +66,12 @@ export function valueFor(directive: string, who: Who): string | undefined {
   return field === 'id' || field === 'name' ? undefined : '';
 }
 
-function aliasValue(accessor: string, field: string, { entity, method: { auth }, alias: given }: Who) {
+function aliasValue(accessor: string, field: string, { entity, method: { auth, kind }, alias: given }: Who) {
   const stored = typeof entity === 'string' ? undefined : entity.aliases.find((one) => one.accessor === accessor);
   if (accessor !== auth.accessor) return fieldOf(stored, field);
   if (stored && (field === 'id' || field === 'name')) return stored[field];
   if (Object.hasOwn(given, field)) return given[field];
-  const isSetByLogin = field.startsWith('metadata.') && auth.type !== 'userpass' && auth.type !== 'token';
+  const isSetByLogin = field.startsWith('metadata.') && kind.alias !== 'user' && kind.alias !== 'choice of the caller';
   const hasLoggedIn = Object.keys(stored?.metadata ?? {}).length > 0;
   return field === 'id' || field === 'name' || (isSetByLogin && !hasLoggedIn) ? undefined : fieldOf(stored, field);
 }

@@ -1,4 +1,6 @@
 import { groupBy } from '../../../constructs/vault/acl/group-by';
+import type { AuthKind } from '../../../constructs/vault/internal/kinds/kind';
+import { authKind } from '../../../constructs/vault/internal/kinds/lookup';
 import { accepts, candidatesAmong } from './acceptance';
 import type { LiveAlias, LiveAuth } from './contents';
 import { listIn, type Scope } from './policies';
@@ -9,6 +11,7 @@ export type AliasFields = Readonly<Record<string, string>>;
 
 /** An auth method. It finds the roles with which an entity alias, or a member of an external group, can log in. */
 export class Method {
+  readonly kind: AuthKind;
   readonly roles: readonly Role[];
   private readonly isPartlyRead: boolean;
   private readonly byName: ReadonlyMap<string, readonly Role[]>;
@@ -19,10 +22,11 @@ export class Method {
     readonly auth: LiveAuth,
     readonly scope: Scope,
   ) {
+    this.kind = authKind(auth.type);
     this.roles = rolesOf(auth, scope);
     this.isPartlyRead = scope.contents.unreadable.some(({ path }) => path.startsWith(`auth/${auth.path}/`));
     this.byName = groupBy(this.roles, ({ name }) => keyAt(auth, name));
-    this.candidates = candidatesAmong(auth.type, this.roles);
+    this.candidates = candidatesAmong(this.kind, this.roles);
     this.general = this.roles.filter(({ path }) => path === '');
   }
 
@@ -42,8 +46,8 @@ export class Method {
   }
 
   private knownRolesFor(alias: LiveAlias, groups: readonly string[]): readonly Role[] {
-    const { type } = this.auth;
-    if (type === 'userpass') return this.named(alias.name);
+    const { kind } = this;
+    if (kind.alias === 'user') return this.named(alias.name);
     if (hasDirectory(this.auth)) {
       const [user = this.general[0]] = this.named(alias.name).filter(isUser);
       const ofGroups = groups.flatMap((name) => this.groupsNamed(name));
@@ -51,14 +55,16 @@ export class Method {
     }
     const { role, role_name: roleName, cert_name: certificate } = alias.metadata;
     const last = this.named(role ?? roleName ?? certificate ?? '');
-    if (type === 'approle' && roleName) return last;
+    if (kind.alias === 'role' && roleName) return last;
     // A role with another `user_claim` would create a different alias for the same person, so it is skipped.
     const candidates = this.roles.length === 1 ? this.roles : [...new Set([...last, ...this.candidates(alias)])];
     const found = candidates
       .filter(({ data }) => last.every((one) => one.data['user_claim'] === data['user_claim']))
-      .filter((one) => accepts(type, one.data, alias) ?? (last.includes(one) || this.roles.length === 1));
-    const isSettled = (one: Role) => accepts(type, one.data, alias) !== undefined;
-    return found.length > 0 || (type === 'kubernetes' ? candidates : this.roles).every(isSettled) ? found : [anyRole];
+      .filter((one) => accepts(kind, one.data, alias) ?? (last.includes(one) || this.roles.length === 1));
+    const isSettled = (one: Role) => accepts(kind, one.data, alias) !== undefined;
+    return found.length > 0 || (kind.alias === 'service account' ? candidates : this.roles).every(isSettled)
+      ? found
+      : [anyRole];
   }
 
   /** The roles whose logins can be members of the external group with this alias. */
@@ -68,7 +74,7 @@ export class Method {
       return this.orAny(own.length > 0 ? own : this.general);
     }
     const reportsGroups = ({ data }: Role) =>
-      data['groups_claim'] || data['groups_attribute'] || data['add_group_aliases'] || this.auth.type === 'azure';
+      data['groups_claim'] || data['groups_attribute'] || data['add_group_aliases'] || this.kind.reportsGroups;
     return this.orAny(this.roles.filter(reportsGroups));
   }
 
@@ -79,11 +85,11 @@ export class Method {
     const common: AliasFields = {
       ...Object.fromEntries(custom.map(([key, value]) => [`custom_metadata.${key}`, String(value)])),
       ...(isUser(role) && { name }),
-      ...(this.auth.type === 'approle' && name && { 'metadata.role_name': name }),
-      ...(/^(jwt|oidc)$/.test(this.auth.type) && name && { 'metadata.role': name }),
+      ...(this.kind.alias === 'role' && name && { 'metadata.role_name': name }),
+      ...(this.kind.alias === 'claim' && name && { 'metadata.role': name }),
       ...(data['user_claim'] === 'sub' && data['bound_subject'] ? { name: String(data['bound_subject']) } : {}),
     };
-    if (this.auth.type !== 'kubernetes' || role === anyRole) return [common];
+    if (this.kind.alias !== 'service account' || role === anyRole) return [common];
     const each = (field: string, hasOthers = false): readonly AliasFields[] => [
       ...listIn(data[`bound_${field}s`]).map((value) => (value.includes('*') ? {} : { [`metadata.${field}`]: value })),
       ...(hasOthers ? [{}] : []),
@@ -95,7 +101,7 @@ export class Method {
 
   /** Whether every login with this role gets this alias, and so the same entity. */
   isOnlyAlias(role: Role, { name, metadata }: LiveAlias): boolean {
-    if (this.auth.type === 'approle') return metadata['role_name'] !== undefined;
+    if (this.kind.alias === 'role') return metadata['role_name'] !== undefined;
     return this.fieldsOf(role)[0]?.['name']?.toLowerCase() === name.toLowerCase();
   }
 

@@ -1,5 +1,6 @@
 import type { MergedRule } from '../../../constructs/vault/acl/acl';
 import type { FindingOf } from '../../../constructs/vault/acl/finding';
+import { engineKind } from '../../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { Escalations } from '../escalation';
 import { builtInMounts, type Mount } from '../mounts';
@@ -101,8 +102,8 @@ function mountsIn({ prefix, contents }: Scope): readonly Mount[] {
   const found = [
     ...builtInMounts,
     ...contents.mounts.map(({ path, type, options }): Mount => {
-      const isKv = type === 'kv' || type === 'generic';
-      return { path, type, ...(isKv && { kvVersion: options['version'] === '2' ? 2 : 1 }) };
+      const { kvVersion } = engineKind(type, options);
+      return { path, type, ...(kvVersion && { kvVersion }) };
     }),
     ...contents.auths.map(({ path, type }) => ({ path: `auth/${path}`, type })),
   ];

@@ -1,3 +1,4 @@
+import { authKind } from '../../../constructs/vault/internal/kinds/lookup';
 import { conditionsIn } from '../logins';
 import { accountArguments } from '../method-logins';
 import type { Data, LiveAuth, LiveRole } from './contents';
@@ -20,7 +21,7 @@ export interface Role {
 }
 
 /** Whether the method has users and groups instead of roles. A login gets the policies of the configuration, the user and the user's groups. */
-export const hasDirectory = ({ type }: LiveAuth): boolean => /^(ldap|okta|kerberos|github|radius)$/.test(type);
+export const hasDirectory = ({ type }: LiveAuth): boolean => authKind(type).alias === 'directory member';
 
 export const isUser = ({ path }: Role): boolean => /^(map\/)?users\//.test(path);
 
@@ -61,8 +62,7 @@ function directoryRoles(auth: LiveAuth): readonly Role[] {
   const isGroup = ({ folder }: LiveRole) => /groups|teams/.test(folder);
   const partOf = ({ folder, name, data }: LiveRole) => ({ path: `${folder}/${name}`, policies: policiesOf(data) });
   const groups = new Map(roles.filter(isGroup).map((group) => [keyAt(auth, group.name), partOf(group)]));
-  // The GitHub method gives every login the policies of the team and the user named `default`.
-  const ofAll = roles.filter(({ name }) => type === 'github' && name === 'default');
+  const ofAll = roles.filter(({ name }) => name === authKind(type).everyone);
   const common = [{ path: '', policies: withDefault(policiesOf(config), config) }, ...ofAll.map(partOf)];
   const accounts = accountArguments.filter((name) => config[name]).map((name) => `${name} ${config[name]}`);
   const bound = [...accounts, ...boundBy(config)];

@@ -59,7 +59,7 @@ export function tokensOf(scopes: readonly Scope[], policies: ParsedPolicies, wit
       if (!canLogIn(method, role) || !(entity.disabled || differs || isPersonal(token))) return [];
       if (method.isOnlyAlias(role, alias)) taken.add(token.login.at);
       // The alias of an AppRole is its role ID, which is a credential.
-      const bound = [...token.login.bound, ...(method.auth.type === 'approle' ? [] : [`alias ${alias.name}`])];
+      const bound = [...token.login.bound, ...(method.kind.alias === 'role' ? [] : [`alias ${alias.name}`])];
       return entity.disabled ? [] : { ...token, login: { ...token.login, bound, entity: labelOf(entity, method) } };
     });
   };
@@ -128,10 +128,10 @@ function entityBy({ auth }: Method, { data }: Role): Who['entity'] {
 }
 
 /** Returns the name of an entity for the report. A generated name such as `entity_1a2b3c4d` is followed by the alias. */
-function labelOf({ name, aliases }: LiveEntity, { auth, scope }: Method): string {
+function labelOf({ name, aliases }: LiveEntity, { auth, kind, scope }: Method): string {
   if (!/^entity_[0-9a-f]{8}/.test(name)) return scope.prefix + name;
   const { name: alias, metadata } = aliases.find(({ accessor }) => accessor === auth.accessor)!;
   const { role_name: role, service_account_namespace: namespace, service_account_name: account } = metadata;
-  const known = auth.type === 'approle' ? role : account ? `${namespace}/${account}` : alias;
+  const known = kind.alias === 'role' ? role : account ? `${namespace}/${account}` : alias;
   return `${scope.prefix}${name}${known ? ` (${known})` : ''}`;
 }

@@ -1,3 +1,5 @@
+import type { AuthKind } from '../../../constructs/vault/internal/kinds/kind';
+import { authKind } from '../../../constructs/vault/internal/kinds/lookup';
 import type { AccessReport, PrincipalReport } from '../report';
 import type { ComparedReport } from './facts';
 
@@ -5,30 +7,16 @@ import type { ComparedReport } from './facts';
 export const kinds = ['People', 'Workloads', 'IAM roles', 'Pipelines', 'Without a login'] as const;
 type Kind = (typeof kinds)[number];
 
-const methods: Readonly<Record<string, readonly [label: string, kind: Kind]>> = {
-  oidc: ['Single sign-on', 'People'],
-  identity: ['Identity group', 'People'],
-  userpass: ['Password', 'People'],
-  ldap: ['LDAP', 'People'],
-  okta: ['Okta', 'People'],
-  radius: ['RADIUS', 'People'],
-  kerberos: ['Kerberos', 'People'],
-  saml: ['SAML', 'People'],
-  cert: ['Certificate', 'Workloads'],
-  token: ['Token role', 'Workloads'],
-  github: ['GitHub', 'People'],
-  kubernetes: ['Kubernetes', 'Workloads'],
-  approle: ['AppRole', 'Workloads'],
-  aws: ['AWS IAM', 'IAM roles'],
-  jwt: ['Pipeline', 'Pipelines'],
-};
+function described(method: string): Pick<AuthKind, 'label' | 'usedBy'> {
+  return method === 'identity' ? { label: 'Identity group', usedBy: 'People' } : authKind(method);
+}
 
 export function labelOf(method: string): string {
-  return methods[method]?.[0] ?? method;
+  return described(method).label ?? method;
 }
 
 export function kindOf({ logins }: PrincipalReport): Kind {
-  const found = logins.map(({ method }) => methods[method]?.[1] ?? 'Workloads');
+  const found = logins.map(({ method }) => described(method).usedBy ?? 'Workloads');
   return found.at(-1) ?? 'Without a login';
 }
 

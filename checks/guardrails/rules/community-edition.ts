@@ -1,19 +1,13 @@
+import { authKind, engineKind, vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedElement } from '../../../synth/synthesized-stack';
 import { type Leaf, leaves } from '../../../synth/terraform-json';
 import type { Finding, Guardrail } from '../guardrail';
 
 /**
- * Resources that need Vault Enterprise. These lists are for version 5.6 of the Vault provider and Vault 1.21: check them when either changes.
+ * Arguments that need Vault Enterprise. These lists are for version 5.6 of the Vault provider and Vault 1.21: check them when either changes.
  *
  * The community edition refuses most of the features at apply. It silently ignores `seal_wrap`, `external_entropy_access` and control groups.
  */
-const enterpriseResources =
-  /^vault_(namespace|egp_policy|rgp_policy|mfa_\w+|quota_lease_count|raft_snapshot_agent_config|managed_keys|kmip_\w+|transform_\w+|saml_auth_\w+|scep_auth_\w+|spiffe_auth_\w+|secrets_sync_\w+|config_ui_custom_message|pki_secret_backend_config_(est|cmpv2|scep))$/;
-
-/** Types of mounts and auth methods. */
-const enterpriseMounts: readonly string[] = ['keymgmt', 'kmip', 'saml', 'scep', 'spiffe', 'transform'];
-
-/** Arguments of all resources. */
 const enterpriseArguments =
   /^(namespace|seal_wrap|external_entropy_access|allowed_managed_keys|managed_key_(id|name)|identity_token_\w+|disable_upgrade_migration|group_by|secondary_rate|self_managed|self_managed_password|skip_import_rotation|unified_crl\w*|cross_cluster_revocation|tidy_cert_metadata|tidy_cmpv2_nonce_store|tidy_cross_cluster_revoked_certs|tidy_revocation_queue|no_store_metadata)$/;
 
@@ -41,13 +35,22 @@ const otherwise = 'If you run Vault Enterprise, waive this rule.';
 
 function ofElement(at: SynthesizedElement): readonly Finding[] {
   const { type, config } = at;
-  if (enterpriseResources.test(type) || enterpriseMounts.includes(String(config['type']))) {
+  if (needsEnterprise(at)) {
     return [{ at, fix: `Remove it. ${otherwise}` }];
   }
   if (type === 'vault_policy' && /\bcontrol_group\b/.test(String(config['policy']))) {
     return [{ at, fix: `Remove control_group from the policy. ${otherwise}` }];
   }
   return ofArguments(at);
+}
+
+function needsEnterprise({ type, config }: SynthesizedElement): boolean {
+  // A data source has no description. Its type begins with the type of its mount, as `vault_transform_encode` does.
+  const mountTypes = [type.split('_')[1]!, String(config['type'])];
+  return (
+    vaultResources.get(type)?.enterprise === true ||
+    mountTypes.some((mount) => engineKind(mount).enterprise || authKind(mount).enterprise)
+  );
 }
 
 function ofArguments(at: SynthesizedElement): readonly Finding[] {

@@ -1,5 +1,10 @@
+import { type VaultResource, vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import { blocks } from '../../../synth/terraform-json';
 import type { Guardrail } from '../guardrail';
+
+function vaultTypesWith(protection: VaultResource['protection']): readonly string[] {
+  return [...vaultResources].flatMap(([type, described]) => (described.protection === protection ? type : [])).sort();
+}
 
 /**
  * Types of resources whose deletion also deletes data. A namespace contains the volumes of Vault, a mount its secrets, and an auth method its
@@ -12,15 +17,7 @@ const holdsData = [
   'aws_secretsmanager_secret',
   'aws_vpc',
   'kubernetes_namespace_v1',
-  'vault_audit',
-  'vault_auth_backend',
-  'vault_aws_secret_backend',
-  'vault_azure_secret_backend',
-  'vault_github_auth_backend',
-  'vault_jwt_auth_backend',
-  'vault_mount',
-  'vault_pki_secret_backend_root_cert',
-  'vault_transit_secret_backend_key',
+  ...vaultTypesWith('prevent_destroy'),
 ];
 
 /** Types of resources that only a named approval can delete or replace. */
@@ -28,9 +25,7 @@ export const protectedTypes: readonly string[] = [
   ...holdsData,
   'aws_kms_key',
   'aws_kms_replica_key',
-  // Only Vault has the rotated password of a connection. Without its issuer, no certificate can be revoked.
-  'vault_database_secret_backend_connection',
-  'vault_pki_secret_backend_issuer',
+  ...vaultTypesWith('approval'),
 ];
 
 export const dataSurvives: Guardrail = {

@@ -1,7 +1,7 @@
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
-import { mountAt, pathOf } from '../../owners/mounts';
+import { mountAt, pathOf, type Target } from '../../owners/mounts';
 import { argumentsOf, isTenant, knownText, ownerName, writeAsText } from '../../owners/owner';
-import { type VaultType, vaultTypes } from '../../owners/vault-types';
 import type { Guardrail } from '../guardrail';
 
 export const ownMounts: Guardrail = {
@@ -11,7 +11,7 @@ export const ownMounts: Guardrail = {
   check: (stack, all) => {
     if (!isTenant(stack)) return [];
     const typed = [
-      ...stack.allResources().map((at) => ({ at, type: vaultTypes.get(at.type) })),
+      ...stack.allResources().map((at) => ({ at, type: vaultResources.get(at.type) })),
       ...stack.allEphemeral().map((at) => ({ at, type: ephemeralType(at) })),
     ];
     return typed
@@ -24,10 +24,10 @@ export const ownMounts: Guardrail = {
 };
 
 /** An ephemeral resource sends a request too, and its arguments follow one pattern. */
-function ephemeralType({ type, config }: SynthesizedElement): VaultType {
+function ephemeralType({ type, config }: SynthesizedElement): Target {
   const argument = ['mount', 'backend', 'path'].find((name) => name in config) ?? 'backend';
   const place = type.includes('_auth_') ? 'in auth method' : 'in engine';
-  return { place, argument, fallback: type.split('_')[1]!, analysed: false };
+  return { place, argument, fallback: type.split('_')[1]! };
 }
 
 /** Arguments that become a part of the URL. */
@@ -49,7 +49,7 @@ function leavingName(stack: SynthesizedStack, at: SynthesizedElement): string | 
 function foreignPlace(
   stack: SynthesizedStack,
   at: SynthesizedElement,
-  type: VaultType | undefined,
+  type: Target | undefined,
   all?: readonly SynthesizedStack[],
 ): string | undefined {
   const forPlatform = 'Move it to a stack of the platform, with extend in strongroom.config.ts.';

@@ -1,4 +1,5 @@
 import type { Identity } from '../../../constructs/terraform/identity';
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import { References } from '../../../synth/references';
 import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
 import { mountAt } from '../../owners/mounts';
@@ -11,7 +12,6 @@ import {
   stacksByName,
   writeAsText,
 } from '../../owners/owner';
-import { vaultTypes } from '../../owners/vault-types';
 import type { Guardrail } from '../guardrail';
 
 export const ownNames: Guardrail = {
@@ -42,7 +42,7 @@ function nameOf(stack: SynthesizedStack, resource: SynthesizedElement): Pick<Ide
     return { id: `${resource.type} ${method} ${name.toLowerCase()}`, label: `alias '${name}'` };
   }
   // The owner of their mount decides about all that is inside.
-  if (vaultTypes.get(resource.type)?.place.match(/^in (engine|auth method)$/)) return undefined;
+  if (vaultResources.get(resource.type)?.place.match(/^in (engine|auth method)$/)) return undefined;
   return stack.identityOf({ ...resource, config, written: config });
 }
 
@@ -62,14 +62,14 @@ function takenName(
 
 /** Whether other stacks create objects in the same place. */
 function needsName(stack: SynthesizedStack, at: SynthesizedElement, all?: readonly SynthesizedStack[]): boolean {
-  const type = vaultTypes.get(at.type);
+  const type = vaultResources.get(at.type);
   if (type?.place !== 'role') return type?.place === 'name' && 'name' in at.config;
   const method = knownText(stack, argumentsOf(at)[type.argument] || type.fallback);
   return mountAt(`auth/${method}`, stack, all)?.owner !== stack;
 }
 
 function foreignObject(stack: SynthesizedStack, at: SynthesizedElement): string | undefined {
-  const type = vaultTypes.get(at.type);
+  const type = vaultResources.get(at.type);
   if (type?.place !== 'in object') return undefined;
   const value = at.config[type.argument];
   const target = new References(stack).element(value);

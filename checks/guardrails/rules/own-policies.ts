@@ -1,3 +1,4 @@
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
 import { leaves } from '../../../synth/terraform-json';
 import { endpointBody, policyArgument } from '../../access/method-logins';
@@ -33,7 +34,8 @@ const policiesIn = perEnvironment((stacks) =>
 
 /** The policies of roles in secrets engines are those of another system, such as Consul. */
 function handedOut(at: SynthesizedElement) {
-  if (!at.type.startsWith('vault_') || /_secret_(backend_)?role$/.test(at.type)) return [];
+  const described = vaultResources.get(at.type);
+  if (!at.type.startsWith('vault_') || (described?.place === 'in engine' && described.mountType)) return [];
   return leaves(endpointBody(at) ?? argumentsOf(at)).filter(({ name }) => policyArgument.test(name));
 }
 

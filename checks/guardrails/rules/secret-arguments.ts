@@ -1,5 +1,5 @@
 // These lists say where providers store secrets in state: aws 6.46, vault 5.9, kubernetes 3.1 and helm 3.1. Check them when a version changes,
-// because releases of the Vault provider add write-only arguments.
+// together with the descriptions of Vault's resources in constructs/vault/internal/kinds.
 
 /** Resources that create a secret and store it. */
 export const secretResources: ReadonlySet<string> = new Set([
@@ -10,25 +10,7 @@ export const secretResources: ReadonlySet<string> = new Set([
   'aws_iam_service_specific_credential',
   'aws_iam_user_login_profile',
   'kubernetes_token_request_v1',
-  'vault_approle_auth_backend_login',
-  'vault_approle_auth_backend_role_secret_id',
-  'vault_aws_auth_backend_login',
-  'vault_kv_secret',
-  'vault_generic_secret',
-  'vault_pki_external_ca_secret_backend_order_certificate',
-  'vault_pki_secret_backend_acme_eab',
-  'vault_pki_secret_backend_cert',
-  'vault_terraform_cloud_secret_creds',
-  'vault_token',
 ]);
-
-/** Resources that store a secret which Vault generates, unless an argument has one of these values. */
-export const secretUnless: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-  vault_identity_oidc_client: { client_type: ['public'] },
-  vault_pki_secret_backend_intermediate_cert_request: { type: ['internal', 'existing', 'kms'] },
-  vault_pki_secret_backend_key: { type: ['internal', 'kms'] },
-  vault_pki_secret_backend_root_cert: { type: ['internal', 'existing', 'kms'] },
-};
 
 /** Data sources that read a secret. */
 export const secretData =
@@ -49,14 +31,6 @@ export const secretArguments: Readonly<Record<string, readonly string[]>> = {
   helm_release: ['set_sensitive'],
   kubernetes_secret: ['data', 'binary_data'],
   kubernetes_secret_v1: ['data', 'binary_data'],
-  vault_identity_mfa_pingid: ['settings_file_base64'],
-  vault_kv_secret_v2: ['data_json'],
-};
-
-/** Write-only arguments whose names do not end in `_wo`. */
-export const writeOnlyArguments: Readonly<Record<string, readonly string[]>> = {
-  vault_azure_secret_backend_static_role: ['client_secret'],
-  vault_pki_external_ca_secret_backend_acme_account: ['eab_key'],
 };
 
 /**

@@ -1,17 +1,11 @@
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedElement } from '../../../synth/synthesized-stack';
 import { isLiteral, type Leaf, leaves } from '../../../synth/terraform-json';
 import type { Finding, Guardrail } from '../guardrail';
 import { secretsAmong } from './chart-secrets';
 import { settings } from './helm-values';
 import { platformReleases } from './platform-charts';
-import {
-  secretArguments,
-  secretData,
-  secretName,
-  secretResources,
-  secretUnless,
-  writeOnlyArguments,
-} from './secret-arguments';
+import { secretArguments, secretData, secretName, secretResources } from './secret-arguments';
 import { throwAwayPasswords } from './throw-away-passwords';
 
 export const secretsInState: Guardrail = {
@@ -64,7 +58,8 @@ function ofRelease(at: SynthesizedElement, values: readonly Leaf[]): readonly Fi
 }
 
 function ofResource(at: SynthesizedElement, thrownAway?: string): readonly Finding[] {
-  if (secretResources.has(at.type)) {
+  const described = vaultResources.get(at.type);
+  if (described?.storesSecret || secretResources.has(at.type)) {
     return [
       {
         at,
@@ -73,11 +68,13 @@ function ofResource(at: SynthesizedElement, thrownAway?: string): readonly Findi
     ];
   }
   if (at.type === 'vault_generic_endpoint') return isPlainEndpoint(at) ? [] : [{ at, fix: plainEndpoint }];
-  const made = Object.entries(secretUnless[at.type] ?? {})
+  const made = Object.entries(described?.storesSecretUnless ?? {})
     .filter(([name, safe]) => !safe.includes(String(at.config[name])))
     .map(([name, safe]) => ({ at, fix: `Set ${name} to ${safe.map((value) => `'${value}'`).join(' or ')}.` }));
-  const known = (secretArguments[at.type] ?? []).filter((name) => at.config[name] !== undefined);
-  const isWriteOnly = ({ path, value }: Leaf) => writeOnlyArguments[at.type]?.includes(path) && !isLiteral(value);
+  const known = (described?.secretArguments ?? secretArguments[at.type] ?? []).filter(
+    (name) => at.config[name] !== undefined,
+  );
+  const isWriteOnly = ({ path, value }: Leaf) => described?.writeOnlyArguments?.includes(path) && !isLiteral(value);
   const named = settings(at).filter((leaf) => isSecret(leaf) && leaf.path !== thrownAway && !isWriteOnly(leaf));
   const given = [...new Set([...known, ...named.map(({ path }) => path)])].map((argument) => ({
     at,

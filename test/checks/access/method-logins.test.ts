@@ -18,7 +18,7 @@ test.each<[string, Readonly<Record<string, readonly Block[]>>, readonly string[]
       vault_ldap_auth_backend: [{ path: 'corp', url: 'ldaps://corp.test', token_policies: ['all'] }],
       vault_ldap_auth_backend_group: [{ backend: 'corp', groupname: 'ops', policies: ['ops'] }],
     },
-    ['auth/corp (url ldaps://corp.test): all', 'auth/corp/group/ops (): all ops'],
+    ['auth/corp (url ldaps://corp.test): all', 'auth/corp/groups/ops (): all ops'],
   ],
   [
     'Okta',
@@ -27,7 +27,7 @@ test.each<[string, Readonly<Record<string, readonly Block[]>>, readonly string[]
         { org_name: 'acme', token_policies: ['all'], user: [{ username: 'kim', policies: ['ops'] }] },
       ],
     },
-    ['auth/okta (org_name acme): all', 'auth/okta/user/kim (): all ops'],
+    ['auth/okta (org_name acme): all', 'auth/okta/users/kim (): all ops'],
   ],
   [
     'RADIUS',

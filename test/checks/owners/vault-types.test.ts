@@ -5,10 +5,11 @@ import { dirname, join } from 'node:path';
 import { loginsOf } from '../../../checks/access/logins';
 import { ownMounts } from '../../../checks/guardrails/rules/own-mounts';
 import { ownPolicies } from '../../../checks/guardrails/rules/own-policies';
-import { vaultTypes } from '../../../checks/owners/vault-types';
 import { providers } from '../../../config/versions';
+import { createsMount, vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import { testUnless } from '../../conditions';
 import { findings, resource, stackOf } from '../guardrails/findings';
+import { dedicatedMounts } from '../mount-resources';
 
 const mirror = process.env['STRONGROOM_PROVIDER_MIRROR'];
 const withProvider = testUnless(
@@ -50,9 +51,21 @@ function argumentsByType(): ReadonlyMap<string, readonly string[]> {
 
 withProvider('every resource type of the Vault provider is classified, and no policy of a token is missed', () => {
   const schema = argumentsByType();
-  expect([...vaultTypes.keys()].sort()).toEqual([...schema.keys()].sort());
-  const wrong = [...vaultTypes].filter(([type, { argument }]) => argument && !schema.get(type)!.includes(argument));
+  expect([...vaultResources.keys()].sort()).toEqual([...schema.keys()].sort());
+  const wrong = [...vaultResources].filter(([type, { argument }]) => argument && !schema.get(type)!.includes(argument));
   expect(wrong).toEqual([]);
+  expect([...vaultResources].filter(([type, { name }]) => name && !schema.get(type)!.includes(name))).toEqual([]);
+
+  // Only a resource that creates a mount can move it, or seal-wrap it.
+  const mounting = [...schema.keys()].filter((type) =>
+    schema.get(type)!.some((name) => /^(disable_remount|seal_wrap)$/.test(name)),
+  );
+  expect(mounting.filter((type) => !createsMount(type))).toEqual([]);
+  expect(Object.fromEntries(mounting.map((type) => [type, vaultResources.get(type)!.mountType ?? 'any']))).toEqual({
+    vault_mount: 'any',
+    vault_auth_backend: 'any',
+    ...Object.fromEntries(dedicatedMounts.map(({ resource, type }) => [resource, type])),
+  });
 
   const giving = [...schema].flatMap(([type, names]) =>
     names
@@ -67,7 +80,7 @@ withProvider('every resource type of the Vault provider is classified, and no po
   const missing = giving.filter((one) => !inModel.includes(one)).map(({ type }) => type);
   // These create a token or a tag once, and are no login.
   expect(missing).toEqual(['vault_aws_auth_backend_role_tag', 'vault_token']);
-  expect(missing.filter((type) => vaultTypes.get(type)!.analysed)).toEqual([]);
+  expect(missing.filter((type) => vaultResources.get(type)!.analysed)).toEqual([]);
 });
 
 test('every resource type of the bindings is classified', () => {
@@ -76,12 +89,12 @@ test('every resource type of the bindings is classified', () => {
     .filter((one) => one.isDirectory() && !/^(data-|provider$)/.test(one.name))
     .map(({ name }) => /tfResourceType = "(\w+)"/.exec(readFileSync(join(lib, name, 'index.d.ts'), 'utf8'))![1]!);
   expect(types.length).toBeGreaterThan(100);
-  expect(types.filter((type) => !vaultTypes.has(type))).toEqual([]);
+  expect(types.filter((type) => !vaultResources.has(type))).toEqual([]);
 });
 
 test("no type writes to another tenant's mount without a finding, and each can write to its own", () => {
   const mounts = { vault_mount: { engine: { path: 'kgc' } }, vault_auth_backend: { method: { path: 'kgc' } } };
-  const inMounts = [...vaultTypes].filter(
+  const inMounts = [...vaultResources].filter(
     ([, { place, argument }]) => argument && /^(in engine|in auth method|role)$/.test(place),
   );
   const resources = Object.fromEntries(inMounts.map(([type, { argument }]) => [type, { it: { [argument]: 'kgc' } }]));

@@ -1,0 +1,27 @@
+import type { AuthKind } from '../kind';
+import { update, write } from '../paths';
+import { attachPolicies, replaceIdentityProvider } from '../roles';
+
+export const githubAuth: AuthKind = {
+  type: 'github',
+  label: 'GitHub',
+  usedBy: 'People',
+  roleFolders: ['map/teams', 'map/users'],
+  policiesField: 'value',
+  alias: 'directory member',
+  everyone: 'default',
+  reportedSetting: 'config',
+  defaultPath: 'github',
+  mountedBy: {
+    vault_github_auth_backend: {
+      calls: ({ path = 'github', base_url = 'api.github.com' }) => [
+        { address: base_url, purpose: `logins at auth/${path}` },
+      ],
+    },
+  },
+  resources: {
+    vault_github_team: { path: 'map/teams', name: 'team', noun: 'team', analysed: true },
+    vault_github_user: { path: 'map/users', name: 'user', noun: 'user', analysed: true },
+  },
+  escalations: { [attachPolicies]: update('map/teams/+', 'map/users/+'), [replaceIdentityProvider]: write('config') },
+};

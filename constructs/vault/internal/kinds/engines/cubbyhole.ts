@@ -1,0 +1,7 @@
+import type { EngineKind } from '../kind';
+
+export const cubbyhole: EngineKind = {
+  type: 'cubbyhole',
+  builtIn: true,
+  escalations: {},
+};

@@ -1,0 +1,99 @@
+import type { Endpoint, PathRules } from './paths';
+import type { Arguments, ResourceDescription } from './resource';
+
+/** What secrets engines and auth methods have in common. All paths are relative to the mount. */
+interface MountKind {
+  /** As `vault secrets enable` and `vault auth enable` take it. */
+  readonly type: string;
+  /** Other names of the type. @default - none */
+  readonly otherTypes?: readonly string[];
+  /** Whether only Vault Enterprise has it. @default false */
+  readonly enterprise?: boolean;
+  /** Resources that create the mount, besides `vault_mount` and `vault_auth_backend`. @default - none */
+  readonly mountedBy?: Readonly<Record<string, ResourceDescription>>;
+  /** Resources that write into the mount. @default - none */
+  readonly resources?: Readonly<Record<string, ResourceDescription>>;
+  /** Argument with which `resources` name the mount. @default 'backend' */
+  readonly mountArgument?: string;
+  /** The mount that the provider uses if a resource names none. @default - resources must name it */
+  readonly defaultPath?: string;
+  /**
+   * Requests that lead to more access, by the privilege that they give. A privilege completes "can …".
+   *
+   * @default - writing its configuration or its roles
+   */
+  readonly escalations?: Readonly<Record<string, readonly Endpoint[]>>;
+}
+
+/** All that Strongroom needs to know about one type of secrets engine. */
+export interface EngineKind extends MountKind {
+  /** Whether every Vault has this mount. @default false */
+  readonly builtIn?: boolean;
+  /** @default - it is not a KV engine */
+  readonly kvVersion?: 1 | 2;
+  /** @default - rules for the usual paths of a configuration, roles and keys */
+  readonly rules?: EngineRules;
+  /** Whether the provider fails to plan once the mount is gone, so that Terraform has to delete it. @default false */
+  readonly planNeedsMount?: boolean;
+  /** @default - `strongroom import` reads nothing from it */
+  readonly imported?: ImportedContents;
+}
+
+/** Rules for the policies of CI and the personas. No rule may match a secret. */
+export interface EngineRules {
+  /** Read the configuration that Terraform refreshes. */
+  readonly read?: PathRules;
+  /** Create and change what Terraform manages, and delete what holds no data. */
+  readonly write?: PathRules;
+  /** What only break-glass may do, such as deleting what holds data. */
+  readonly repair?: PathRules;
+  /** Read the names, ages and labels of secrets. */
+  readonly metadata?: PathRules;
+  /** Read the names of the fields of secrets. */
+  readonly fieldNames?: PathRules;
+}
+
+/** What `strongroom import` reads from an engine. */
+export interface ImportedContents {
+  /** Path of the configuration. @default - none is read */
+  readonly config?: string;
+  /** Whether it has KV secrets. @default false */
+  readonly hasSecrets?: boolean;
+  /** Folder with its roles or keys. @default - none */
+  readonly items?: string;
+  /** Folders that are only listed, each with the reason why its objects cannot be imported. @default - none */
+  readonly others?: Readonly<Record<string, string>>;
+}
+
+/** All that Strongroom needs to know about one type of auth method. */
+export interface AuthKind extends MountKind {
+  /** Name on the access page. @default - its type */
+  readonly label?: string;
+  /** Who usually logs in here. @default 'Workloads' */
+  readonly usedBy?: 'People' | 'Workloads' | 'IAM roles' | 'Pipelines';
+  /** Folders with its roles, or with the users, groups or certificates that take their place. */
+  readonly roleFolders: readonly string[];
+  /** Whether names in these folders can have slashes. @default false */
+  readonly hasNestedNames?: boolean;
+  /** Field in which Vault returns the policies of a role. @default 'token_policies' */
+  readonly policiesField?: string;
+  /** Paths of its settings, which CI reads and writes. @default ['config'] */
+  readonly settings?: readonly string[];
+  /** The setting that the live report reads. It must return no credentials. @default - none */
+  readonly reportedSetting?: string;
+  /** What Terraform reads besides roles and settings. @default - nothing */
+  readonly alsoRead?: PathRules;
+  /**
+   * What the entity alias of a login stands for. A member of a directory gets the policies of the settings, of the user and of the user's
+   * groups.
+   *
+   * @default - unknown
+   */
+  readonly alias?: 'user' | 'directory member' | 'role' | 'service account' | 'claim' | 'choice of the caller';
+  /** Name of a user or group whose policies every login gets. @default - none */
+  readonly everyone?: string;
+  /** Whether every login reports its groups, without a setting of its role. @default false */
+  readonly reportsGroups?: boolean;
+  /** Returns the type of login that a role offers, if that depends on its arguments. @default - `type` */
+  loginType?(role: Arguments): string;
+}
