@@ -1,6 +1,7 @@
 import type { ListrTask } from 'listr2';
+import { isNobody } from '../kubernetes-logins';
 import type { Results } from '../results';
-import { isNobody, type Logins } from './logins';
+import type { Logins } from './logins';
 
 const STAGES = { production: 'prod', staging: 'staging', development: 'dev' } as const;
 const DAY = 86_400;

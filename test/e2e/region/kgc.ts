@@ -1,8 +1,8 @@
 import type { ListrTask } from 'listr2';
-import { auditEntries } from '../audit';
+import { isRefused, issue } from '../issued';
+import { isNobody } from '../kubernetes-logins';
 import type { Results } from '../results';
-import { isRefused, issue } from './issued';
-import { isNobody, type Logins } from './logins';
+import type { Logins } from './logins';
 import type { RegionRun } from './region-run';
 
 const SECRETS = ['api-credentials', 'encryption-credentials', 'database-credentials'];
@@ -38,13 +38,6 @@ export function kgc(run: RegionRun, results: Results, logins: Logins): ListrTask
       }
       return 'three times';
     }),
-    results.check('KGC: after revocation a read is refused, and a new login reads again', async () => {
-      const session = await sidecar();
-      await run.root.write('auth/token/revoke', { token: session.token });
-      await session.isRefused('GET', 'kgc/data/api-credentials');
-      await (await sidecar()).read('kgc/data/api-credentials');
-      return undefined;
-    }),
     results.check('KGC: the password of the database changes there and in Vault together', async () => {
       const { postgres } = run.databases;
       const before = await issue(run, await sidecar(), 'kgc-db/static-creds/kgc-app');
@@ -55,19 +48,6 @@ export function kgc(run: RegionRun, results: Results, logins: Logins): ListrTask
       const after = await issue(run, await sidecar(), 'kgc-db/static-creds/kgc-app');
       await postgres.as(after, 'kgc', insert);
       return after.username;
-    }),
-    results.check('KGC: both audit devices name the service account of each request', async () => {
-      await (await sidecar()).read('kgc/data/api-credentials');
-      for (const device of run.auditDevices) {
-        const { path } = device;
-        const entries = auditEntries(await run.auditLog(device));
-        const read = entries.findLast(({ request }) => request.path === 'kgc/data/api-credentials');
-        const { service_account_name: name, service_account_namespace: namespace } = read?.auth?.metadata ?? {};
-        if (name !== 'kgc-sidecar' || namespace !== 'kgc' || !read?.time) {
-          throw new Error(`'${path}' says of a read by the sidecar only ${JSON.stringify(read)}`);
-        }
-      }
-      return run.auditDevices.map(({ path }) => path).join(', ');
     }),
   ];
 }

@@ -1,7 +1,7 @@
 import { Iam } from '../../../region/iam';
 import { jobToken, logInPerson } from '../../../region/vault-logins';
-import { References } from '../../../synth/references';
-import { type Block, texts } from '../../../synth/terraform-json';
+import { texts } from '../../../synth/terraform-json';
+import { KubernetesLogins } from '../kubernetes-logins';
 import type { VaultSession } from '../vault-session';
 import type { RegionRun } from './region-run';
 
@@ -10,22 +10,7 @@ import type { RegionRun } from './region-run';
  *
  * Each login throws an Error if Vault refuses it.
  */
-export class Logins {
-  constructor(private readonly run: RegionRun) {}
-
-  /** With the token of a service account. @param other What differs from the identity of the role. @default - nothing */
-  async kubernetes(
-    mount: string,
-    role: string,
-    other: { readonly namespace?: string; readonly account?: string; readonly audience?: string } = {},
-  ): Promise<VaultSession> {
-    const config = this.find('vault_kubernetes_auth_backend_role', mount, role);
-    const [namespace] = texts(config['bound_service_account_namespaces']);
-    const [account] = texts(config['bound_service_account_names']);
-    const bound = { namespace: namespace!, account: account!, audience: String(config['audience']), ...other };
-    return this.login(mount, { role, jwt: await this.run.serviceAccountToken(bound) });
-  }
-
+export class Logins extends KubernetesLogins<RegionRun> {
   /** With the token of a CI job. @param other Claims that differ from those of the role. @default - none */
   async jwt(mount: string, role: string, other: object = {}): Promise<VaultSession> {
     const { region, secrets, stacks } = this.run;
@@ -57,38 +42,4 @@ export class Logins {
     const vault = await this.run.connect('');
     return this.session(await logInPerson(vault, region.identityProvider, { mount, role, person, groups }));
   }
-
-  private async login(mount: string, body: object): Promise<VaultSession> {
-    const vault = await this.run.connect('');
-    const { auth } = await vault.expect('POST', `auth/${mount}/login`, { body, seconds: 60 });
-    return this.session(auth.client_token);
-  }
-
-  private session(token: string): VaultSession {
-    this.run.count('logins by Kubernetes, AWS, AppRole, single sign-on and signed tokens');
-    return this.run.session(token);
-  }
-
-  /** Configuration of the first element of a type in `auth/<mount>`. @param role @default - any */
-  private find(type: string, mount: string, role?: string): Block {
-    const found = this.run.stacks.flatMap((stack) => {
-      const references = new References(stack);
-      return stack.resources(type).filter(({ config }) => references.text(config['backend']) === mount);
-    });
-    const one = found.find(({ config }) => role === undefined || (config['role_name'] ?? config['role']) === role);
-    if (!one) throw new Error(`no stack has ${type} '${role ?? ''}' of 'auth/${mount}'`);
-    return one.config;
-  }
-}
-
-/** @throws Error unless Vault refuses the login. */
-export async function isNobody(login: Promise<VaultSession>, whose: string): Promise<void> {
-  const admitted = await login.then(
-    () => true,
-    (error: Error) => {
-      if (/^POST auth\/\S+: 40[03] /.test(error.message)) return false;
-      throw error;
-    },
-  );
-  if (admitted) throw new Error(`${whose} is let in`);
 }

@@ -4,9 +4,10 @@ import { type AccessPrincipal, principalsOf } from '../../../checks/access/princ
 import type { Method } from '../../../cli/clients/vault';
 import { RootGeneration } from '../../../cli/root/root-token';
 import { type Person, people as personas } from '../../../policies/names';
+import { isNobody } from '../kubernetes-logins';
 import type { Results } from '../results';
 import type { VaultSession } from '../vault-session';
-import { isNobody, type Logins } from './logins';
+import type { Logins } from './logins';
 import type { RegionRun } from './region-run';
 
 type Asks = readonly [method: 'GET' | 'LIST', path: string];

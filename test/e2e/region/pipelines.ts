@@ -1,6 +1,7 @@
 import type { ListrTask } from 'listr2';
+import { isNobody } from '../kubernetes-logins';
 import type { Results } from '../results';
-import { isNobody, type Logins } from './logins';
+import type { Logins } from './logins';
 
 /** Limits of the jobs that plan these stacks, by the tokens that GitHub would sign for them. */
 export function pipelines(results: Results, logins: Logins): ListrTask[] {

@@ -6,7 +6,6 @@ import { deployAndCheck } from '../in-region';
 import type { Results } from '../results';
 import { secretOperations } from '../secret-operations';
 import { clusterAccess } from './cluster-access';
-import { databases } from './databases';
 import { disasterRecovery, restoreIntoEmptyNodes } from './disaster-recovery';
 import { ecommerce } from './ecommerce';
 import { gitops } from './gitops';
@@ -42,7 +41,6 @@ function checks(run: RegionRun, results: Results): ListrTask[] {
       ...people(run, results, logins),
     ]),
     results.phase('Tenants', () => [
-      ...databases(run, results),
       ...secretOperations(run, results),
       ...kgc(run, results, logins),
       ...ecommerce(run, results, logins),

@@ -1,4 +1,3 @@
-import { createPublicKey, verify } from 'node:crypto';
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
 import { regionFolder } from '../../../region/namespaces';
@@ -40,25 +39,6 @@ export function smartDairyKeys(run: RegionRun, results: Results, logins: Logins)
       }
       return keys.join(', ');
     }),
-    results.check(
-      'Smart Dairy: a JWT signed through jwt-signing verifies as RS256 with the published key',
-      async () => {
-        const session = await milkTracker();
-        const encode = (part: object) => Buffer.from(JSON.stringify(part)).toString('base64url');
-        const signed = `${encode({ alg: 'RS256', typ: 'JWT' })}.${encode({ sub: 'farmer-12' })}`;
-        const { signature } = await session.write(`${TRANSIT}/sign/jwt-signing`, {
-          input: Buffer.from(signed).toString('base64'),
-          hash_algorithm: 'sha2-256',
-          signature_algorithm: 'pkcs1v15',
-          marshaling_algorithm: 'jws',
-        });
-        const { keys, latest_version } = await session.read(`${TRANSIT}/keys/jwt-signing`);
-        const key = createPublicKey(keys[latest_version].public_key);
-        const bytes = Buffer.from(signature.split(':').at(-1), 'base64url');
-        if (!verify('sha256', Buffer.from(signed), key, bytes)) throw new Error('it does not verify');
-        return `version ${latest_version}`;
-      },
-    ),
     results.check(
       "Smart Dairy: cert-manager has milk-tracker's names certified for a week, and no other's",
       async () => {

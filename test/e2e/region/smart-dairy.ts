@@ -1,11 +1,11 @@
 import type { ListrTask } from 'listr2';
+import { isRefused, issue } from '../issued';
+import { isNobody } from '../kubernetes-logins';
 import type { Results } from '../results';
-import { isRefused, issue } from './issued';
-import { isNobody, type Logins } from './logins';
+import type { Logins } from './logins';
 import type { RegionRun } from './region-run';
 
 const HOUR = 3600;
-const DATABASE = 'milk_tracker_prod';
 
 /** The applications of Smart Dairy, as they log in themselves. */
 export function smartDairy(run: RegionRun, results: Results, logins: Logins): ListrTask[] {
@@ -57,37 +57,6 @@ export function smartDairy(run: RegionRun, results: Results, logins: Logins): Li
         throw new Error(`it lives ${creation_ttl} s, and ${auth.lease_duration} s when renewed`);
       }
       return undefined;
-    }),
-    results.check(
-      'Smart Dairy: milk-tracker-readwrite inserts into a table made after the role, for a day at most',
-      async () => {
-        const { postgres } = run.databases;
-        const session = await milkTracker();
-        const user = await issue(run, session, 'smart-dairy/db/creds/milk-tracker-readwrite');
-        const later = 'SET ROLE milk_tracker_owner; CREATE TABLE herds (id serial PRIMARY KEY, name text);';
-        await postgres.asOwner(DATABASE, later);
-        await postgres.as(user, DATABASE, "INSERT INTO herds (name) VALUES ('north');");
-        await isRefused(postgres.as(user, DATABASE, 'DROP TABLE herds;'), 'the end of a table');
-        const body = { lease_id: user.leaseId, increment: 100 * HOUR };
-        const { lease_duration } = await session.expect('POST', 'sys/leases/renew', { body });
-        if (user.ttl !== HOUR || lease_duration > 24 * HOUR)
-          throw new Error(`it lives ${user.ttl} s, then ${lease_duration} s`);
-        return user.username;
-      },
-    ),
-    results.check('Smart Dairy: milk-tracker-readonly cannot insert, and security ends it by its prefix', async () => {
-      const { postgres } = run.databases;
-      const user = await issue(run, await milkTracker(), 'smart-dairy/db/creds/milk-tracker-readonly');
-      await postgres.as(user, DATABASE, 'SELECT count(*) FROM milk_collections;');
-      await isRefused(postgres.as(user, DATABASE, "INSERT INTO herds (name) VALUES ('south');"), 'an insert');
-
-      const security = await holderOf(run, 'smart-dairy-security');
-      await security.isRefused('GET', 'smart-dairy/kv/data/apps/milk-tracker/prod/api-keys');
-      await security.isRefused('GET', 'smart-dairy/kv/data/cicd/docker-registry');
-      await security.write('sys/leases/revoke-prefix/smart-dairy/db/creds/milk-tracker-readonly', { sync: true });
-      const left = `SELECT count(*) FROM pg_roles WHERE rolname = '${user.username}';`;
-      if ((await postgres.asOwner('postgres', left)) !== '0') throw new Error(`${user.username} is still there`);
-      return user.username;
     }),
     results.check('Smart Dairy: the rotator changes the password of a user that stays, and reads none', async () => {
       const { postgres } = run.databases;
@@ -154,12 +123,6 @@ export function smartDairy(run: RegionRun, results: Results, logins: Logins): Li
       return undefined;
     }),
   ];
-}
-
-/** Someone with a policy who logs in where this machine cannot: at GitHub. */
-async function holderOf(run: RegionRun, policy: string) {
-  const body = { policies: [policy], ttl: '10m' };
-  return run.session((await run.root.expect('POST', 'auth/token/create', { body })).auth.client_token);
 }
 
 /**

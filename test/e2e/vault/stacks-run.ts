@@ -13,15 +13,18 @@ import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { had, type World } from '../../drills/world';
 import { awsVariables } from '../../servers/moto';
 import { freePort } from '../../servers/port';
+import { startIssuer } from '../../servers/untidy/issuer';
 import type { AuditDevice } from '../../servers/vault-config';
 import { VaultRun } from '../vault-run';
 import { placeOnThisMachine } from './on-this-machine';
 
-/** Vault as processes, with all that the stacks inside it need: databases, an identity provider, and AWS. */
+/** Vault as processes, with all that the stacks inside it need: databases, an identity provider, token reviews, and AWS. */
 export class StacksRun extends VaultRun {
   readonly environment;
   readonly stacks;
-  private readonly servers: { stop(): Promise<void> }[] = [];
+  databases!: TenantDatabases;
+  private kubernetes!: Awaited<ReturnType<typeof startIssuer>>;
+  private readonly servers: { stop(): unknown }[] = [];
   private variables: NodeJS.ProcessEnv = {};
 
   constructor(readonly world: World) {
@@ -45,16 +48,24 @@ export class StacksRun extends VaultRun {
     const ports = { postgresql: await freePort(), redis: await freePort() };
     const options = { tls, ca: world.authority.file, logFolder: world.logFolder, ports };
     const databases = await TenantDatabases.start(stacks, programs, options);
+    this.databases = databases;
     this.servers.push(databases.postgres, databases.redis);
     const identityProvider = await IdentityProvider.start({ address: '127.0.0.1', tls, port: await freePort() });
     const eks = await Eks.start(environment);
-    this.servers.push(identityProvider, eks);
+    this.kubernetes = await startIssuer();
+    this.servers.push(identityProvider, eks, this.kubernetes);
     await fetch(`${eks.url}/clusters`, { method: 'POST', body: JSON.stringify({ name: nameOf(environment) }) });
     for (const role of rolesOfOthers(this.vaultStacks)) await new Iam(environment.region).createRole(role);
     // The stack creates them.
     for (const { path } of this.auditDevices) await this.root.expect('DELETE', `sys/audit/${path}`);
 
-    const neighbours = { aws: world.aws.url, identityProvider: identityProvider.url, ports, ca: world.authority.pem };
+    const neighbours = {
+      aws: world.aws.url,
+      identityProvider: identityProvider.url,
+      kubernetes: this.kubernetes.url,
+      ports,
+      ca: world.authority.pem,
+    };
     for (const stack of this.vaultStacks) placeOnThisMachine(stack, neighbours);
     // The provider has no write-only password for Redis. Its first one is in the state, and Vault has replaced it.
     const ofPostgres = databases.connections.filter(({ kind }) => kind === 'postgresql');
@@ -74,6 +85,12 @@ export class StacksRun extends VaultRun {
     );
     const vault = { [`TF_VAR_${vaultAddressVariable}`]: VAULT_ADDR, VAULT_CACERT, VAULT_TOKEN: auth.client_token };
     return new Terraform({ ...Object.fromEntries(given), ...vault }, this.world.logFolder);
+  }
+
+  async serviceAccountToken(bound: { namespace: string; account: string; audience: string }): Promise<string> {
+    const token = this.kubernetes.serviceAccountToken(bound.namespace, bound.account, bound.audience);
+    this.secrets.push(token);
+    return token;
   }
 
   connect(token: string): Promise<VaultClient> {

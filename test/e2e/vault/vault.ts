@@ -4,6 +4,7 @@ import { findTerraform } from '../../../cli/toolchain/terraform-tool';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { World } from '../../drills/world';
 import { accessMatrix } from '../access-matrix';
+import { KubernetesLogins } from '../kubernetes-logins';
 import { findNoSecret } from '../leaks';
 import { missingFor } from '../missing';
 import { requireEmpty } from '../plan-gaps';
@@ -11,6 +12,10 @@ import { type Results, type Say, Skip } from '../results';
 import { runFolder } from '../run-folder';
 import { secretOperations } from '../secret-operations';
 import { printSummary } from '../summary';
+import { databases } from './databases';
+import { ecommerce } from './ecommerce';
+import { kgc } from './kgc';
+import { smartDairy } from './smart-dairy';
 import { StacksRun } from './stacks-run';
 
 /** Applies every stack inside Vault with the permissions of CI, to a Vault of three processes. It needs no cluster. */
@@ -42,10 +47,15 @@ async function applyAndCheck(run: StacksRun, results: Results): Promise<void> {
   const applies = () => run.vaultStacks.map((stack) => apply(run, results, stack));
   await results.run([results.phase('Apply inside Vault', applies)]);
   if (results.failures.length > failedBefore) return;
+  const logins = new KubernetesLogins(run);
   await results.run([
     results.phase('Plan again', () => run.vaultStacks.map((stack) => planAgain(run, results, stack))),
     accessMatrix(run, results),
     ...secretOperations(run, results),
+    ...databases(run, results),
+    ...kgc(run, results, logins),
+    ...ecommerce(run, results, logins),
+    ...smartDairy(run, results, logins),
     results.check('no token, password or value is in the states, plans or logs of the stacks inside Vault', async () =>
       findNoSecret(run.secrets, [run.world.folder]),
     ),

@@ -31,9 +31,13 @@ export async function startIssuer() {
     url: `http://127.0.0.1:${port}`,
     publicKey: String(publicKey.export({ type: 'spki', format: 'pem' })),
     jwt,
-    serviceAccountToken: (namespace: string, name: string): string => {
+    serviceAccountToken: (namespace: string, name: string, audience = 'vault'): string => {
       const [username, uid] = [`system:serviceaccount:${namespace}:${name}`, `uid-of-${namespace}-${name}`];
-      const token = jwt({ sub: username, 'kubernetes.io': { namespace, serviceaccount: { name, uid } } });
+      const token = jwt({
+        aud: [audience],
+        sub: username,
+        'kubernetes.io': { namespace, serviceaccount: { name, uid } },
+      });
       accounts.set(token, { username, uid });
       return token;
     },

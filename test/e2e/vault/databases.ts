@@ -1,10 +1,10 @@
 import type { ListrTask } from 'listr2';
+import { isRefused } from '../issued';
 import type { Results } from '../results';
-import { isRefused } from './issued';
-import type { RegionRun } from './region-run';
+import type { StacksRun } from './stacks-run';
 
 /** What is true of every connection, whoever's it is. */
-export function databases(run: RegionRun, results: Results): ListrTask[] {
+export function databases(run: StacksRun, results: Results): ListrTask[] {
   return [
     results.check("the first password of every account of Vault's no longer works", async () => {
       const { connections, postgres, redis } = run.databases;

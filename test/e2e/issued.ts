@@ -1,6 +1,6 @@
-import type { DatabaseUser } from '../../../region/databases/server';
-import type { VaultSession } from '../vault-session';
-import type { RegionRun } from './region-run';
+import type { DatabaseUser } from '../../region/databases/server';
+import type { VaultRun } from './vault-run';
+import type { VaultSession } from './vault-session';
 
 /** A user of a database, with the lease that it lives as long as. */
 export interface Issued extends DatabaseUser {
@@ -10,7 +10,7 @@ export interface Issued extends DatabaseUser {
 }
 
 /** Has credentials made, whose password is a secret from then on. A static user has no lease. */
-export async function issue(run: RegionRun, session: VaultSession, path: string): Promise<Issued> {
+export async function issue(run: VaultRun, session: VaultSession, path: string): Promise<Issued> {
   const { data, lease_id, lease_duration } = await session.expect('GET', path);
   run.secrets.push(data.password);
   run.count('database users issued');
