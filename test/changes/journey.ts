@@ -9,7 +9,7 @@ import type { Deployment } from './lab/deployment';
 import type { Lab } from './lab/lab';
 import type { Outcome } from './lab/terraform';
 import type { Persona } from './lab/vault-server';
-import { absent, declare, type Lane, type Variant } from './lanes';
+import { absent, declare, type Lane, mustBeRefused, type Variant } from './lanes';
 import { type Program, programOf, type Refused, refusalsOf } from './program';
 import { follow, keepsPolicies, leadsThere, needsBreakGlass } from './steps';
 import { sharedIn } from './table/shared';
@@ -160,10 +160,9 @@ export class Journey {
   }
 
   private count(lane: Lane, refusal: Refused | undefined): void {
-    const { title } = lane.edits[this.round]!;
-    this.reports.get(lane)![refusal ? 'refused' : 'converged'].push(title);
-    const isExpected = lane.subject.refused?.some((one) => one === title || title.startsWith(`${one} `)) ?? false;
-    if (!lane.isRow || isExpected === (refusal !== undefined)) return;
+    const edit = lane.edits[this.round]!;
+    this.reports.get(lane)![refusal ? 'refused' : 'converged'].push(edit.title);
+    if (!lane.isRow || mustBeRefused(lane.subject, edit) === (refusal !== undefined)) return;
     this.blame(lane.id, refusal ? `is refused: ${refusal.problem}` : 'is not refused');
   }
 

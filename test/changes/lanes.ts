@@ -1,5 +1,7 @@
 // A lane is one construct, and the states that it goes through. Lanes are independent, so one apply changes all of them.
+
 import { Construct } from 'constructs';
+import { sampleOf } from '../sample';
 import type { Addresses } from './lab/addresses';
 import type { Shared } from './table/shared';
 import type { Place, Subject } from './table/subject';
@@ -79,6 +81,21 @@ export function rowsOf(subject: Subject): readonly Omit<Lane, 'id'>[] {
     row(construct, [added, moved, renamed, removed]),
     ...props.map((prop) => row(`${construct}.${prop}`, [added, ...editsOf(prop)])),
   ];
+}
+
+/** Returns the rows of this run. A sample has the life of every construct, every refusal, and a fifth of the other rows. */
+export function sampledRows(subjects: readonly Subject[]): readonly Omit<Lane, 'id'>[] {
+  const rows = subjects.flatMap(rowsOf);
+  const optional = rows.filter(
+    ({ title, subject, edits }) => title !== subject.construct && !edits.some((edit) => mustBeRefused(subject, edit)),
+  );
+  const chosen = sampleOf('props that change in place', optional, Math.ceil(optional.length / 5), ({ title }) => title);
+  return rows.filter((row) => !optional.includes(row) || chosen.includes(row));
+}
+
+/** Whether the table expects the synthesis to refuse an edit. */
+export function mustBeRefused({ refused = [] }: Subject, { title }: Edit): boolean {
+  return refused.some((change) => change === title || title.startsWith(`${change} `));
 }
 
 /** Adds the construct of a lane to a stack. */

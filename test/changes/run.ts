@@ -1,16 +1,18 @@
 // The test of changes. test/README.md describes it.
+
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import type { ListrTask } from 'listr2';
 import { runProgram } from '../../synth/run-program';
 import { Results, type Say, Skip } from '../e2e/results';
+import { sampleOf } from '../sample';
 import { lifeOfAuthority } from './authority';
 import { applyExample, exampleFiles } from './examples';
 import { type Generation, generated } from './generator';
 import { Journey } from './journey';
 import { keyVersions } from './key-versions';
 import { Lab } from './lab/lab';
-import { type Lane, rowsOf } from './lanes';
+import { type Lane, rowsOf, sampledRows } from './lanes';
 import { table } from './table/table';
 
 interface Options {
@@ -100,10 +102,7 @@ runProgram(async () => {
       }),
     );
   } else if (wants('generator') || table.some(({ construct }) => wants(construct))) {
-    const rows = () =>
-      possible()
-        .filter(({ construct }) => wants(construct))
-        .flatMap(rowsOf);
+    const rows = () => sampledRows(possible().filter(({ construct }) => wants(construct)));
     const more = () => (wants('generator') ? random({ seed, lanes: 20, edits: 4 }) : []);
     tasks.push(step(`apply the table, and random edits of seed ${seed}`, (say) => travel([...rows(), ...more()], say)));
   }
@@ -121,7 +120,7 @@ runProgram(async () => {
     if (wants(part)) tasks.push(step(title, tell));
   }
   // Side by side, because a new Vault waits for its election.
-  const examples = () => exampleFiles.map((file) => step(file, () => applyExample(lab, file)));
+  const examples = () => sampleOf('examples', exampleFiles, 4).map((file) => step(file, () => applyExample(lab, file)));
   if (wants('examples')) tasks.push(results.phase('apply each example to a new Vault', examples, 3));
   try {
     await results.run(tasks);

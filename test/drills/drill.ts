@@ -1,4 +1,5 @@
 import type { Say } from '../e2e/results';
+import { sampleSize } from '../sample';
 import type { World } from './world';
 
 /** An incident, caused and handled on real servers. */
@@ -37,10 +38,11 @@ interface Claim {
   readonly seconds: number;
 }
 
-/** Runs `work` several times, one after the other. @param times Three are enough for a median. */
+/** Runs `work` several times, or once in a sample. @param times Three are enough for a median. */
 export async function repeated<T>(work: (round: number) => Promise<T>, times = 3): Promise<readonly T[]> {
   const results: T[] = [];
-  for (let round = 1; round <= times; round++) results.push(await work(round));
+  const rounds = sampleSize('rounds of a drill', times, 1);
+  for (let round = 1; round <= rounds; round++) results.push(await work(round));
   return results;
 }
 

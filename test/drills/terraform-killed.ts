@@ -3,8 +3,9 @@ import { runCheck } from '../../cli/doctor/doctor';
 import type { Environment } from '../../config/environment';
 import { environmentNamed } from '../../synth/synthesize';
 import type { Say } from '../e2e/results';
+import { sampleOf } from '../sample';
 import { awsVariables } from '../servers/moto';
-import { type Drill, repeated } from './drill';
+import type { Drill } from './drill';
 import { DrilledAccount } from './drilled-account';
 import { DrilledStack } from './drilled-stack';
 import { countKeys, leftBehind } from './left-behind';
@@ -47,10 +48,11 @@ async function killIn(world: World, environment: Environment, say: Say): Promise
       stack: synthesized,
       env: awsVariables(process.env['AWS_ENDPOINT_URL']!),
     });
-    return await repeated(async (round) => {
+    const rounds: Round[] = [];
+    for (const created of sampleOf('numbers of resources after which Terraform is killed', DONE, 1)) {
       await account.empty();
       const keys = await countKeys(environment);
-      const { exitCode, done } = await stack.applyUntil(DONE[round - 1]!, (apply) => apply.kill());
+      const { exitCode, done } = await stack.applyUntil(created, (apply) => apply.kill());
       if (exitCode === 0 || done >= stack.size) throw new Error('Terraform was at its end before it was killed');
       const start = Date.now();
       await unlock(environment, stack);
@@ -62,8 +64,9 @@ async function killIn(world: World, environment: Environment, say: Say): Promise
       const made = (await countKeys(environment)) - keys;
       const wanted = synthesized.resources('aws_kms_key').length;
       if (made !== wanted) throw new Error(`the account has ${made} keys of the stack, which has ${wanted}`);
-      return { adopted: adopted.length, seconds };
-    }, DONE.length);
+      rounds.push({ adopted: adopted.length, seconds });
+    }
+    return rounds;
   } finally {
     await account.stop();
   }

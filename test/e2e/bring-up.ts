@@ -10,6 +10,7 @@ import { findTerraform } from '../../cli/toolchain/terraform-tool';
 import { Eks } from '../../region/eks';
 import { findMoto, findVault } from '../../region/tools';
 import { unsealKeyAlias } from '../../stacks/names';
+import { sampleOf } from '../sample';
 import { Moto, s3ControlVariables, useAws } from '../servers/moto';
 import { readVault } from '../servers/vault-config';
 import { VaultNodes } from '../servers/vault-nodes';
@@ -102,10 +103,11 @@ async function verify(run: AccountRun): Promise<string> {
     const args = ['recovery', 'verify', run.environment.name, '--holder', holder, '--key', fileOf(key)];
     return (await strongroom(run, args)).code === 0;
   };
-  for (const holder of holders) {
+  const verifying = sampleOf('holders who verify their share', holders, 1);
+  for (const holder of verifying) {
     if (!(await decrypts(holder, holder))) throw new Error(`${holder} cannot decrypt their share`);
   }
   const [one, other] = holders as [string, string];
   if (await decrypts(one, other)) throw new Error(`${other} can decrypt the share of ${one}`);
-  return holders.join(', ');
+  return verifying.join(', ');
 }
