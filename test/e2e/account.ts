@@ -6,10 +6,10 @@ import { bootstrapping } from './bootstrap';
 import { findTools, startServers, startVault } from './bring-up';
 import { type CeremonyDrills, ceremonyDrills } from './ceremony';
 import { endPlatform } from './end';
+import { findNoSecret } from './leaks';
 import { pipelines } from './pipelines';
-import type { Results } from './results';
+import { type Results, Skip } from './results';
 import { rootByHolders } from './root-holders';
-import { scans } from './scans';
 import { shareRotation } from './share-rotation';
 import { printSummary } from './summary';
 import { VaultSteps } from './vault-steps';
@@ -32,7 +32,10 @@ export async function checkAccount(results: Results): Promise<void> {
     // It replaces the recovery shares of this environment.
     results.phase('Rotation', () => shareRotation(otherServers(run), results)),
     results.phase('Down', () => endPlatform(run, results)),
-    results.phase('Scans', () => scans(run, results)),
+    results.check('no token, password, key or value of the run is in its states, plans, logs or output', async () => {
+      if (!run.rootToken) throw new Skip('no Vault was initialized');
+      return findNoSecret(run.secrets, [run.folder]);
+    }),
   ];
   try {
     await results.run(withRecordedCalls(run, results, tasks));

@@ -11,6 +11,7 @@ import { wholePlatform } from './platform/settings';
 import { checkReleased } from './released/run';
 import { Results } from './results';
 import { prepareRunFolder } from './run-folder';
+import { checkScans } from './scans';
 import { checkUp } from './up';
 import { checkVaultStacks } from './vault/vault';
 
@@ -21,6 +22,7 @@ runProgram(async () => {
   const parts: Readonly<Record<string, () => Promise<unknown>>> = {
     package: () => checkPackage(results, env, (project) => deployWithCdktf(results, project)),
     account: () => checkAccount(results),
+    scans: () => checkScans(results),
     existing: () => checkExisting(results),
     vault: () => checkVaultStacks(results),
     up: () => checkUp(results, env),
@@ -38,7 +40,7 @@ runProgram(async () => {
   const unknown = wanted.find((name) => !known.includes(name));
   if (unknown) throw new Error(`The run has no part '${unknown}'. ${suggestion(unknown, known)}`);
   prepareRunFolder();
-  // `check` repeats the scans of `account`, and `released` needs a checkout.
+  // `check` repeats `scans`, and `released` needs a checkout.
   for (const name of wanted.length > 0 ? wanted : known.filter((name) => name !== 'check' && name !== 'released')) {
     await parts[name]!().catch((error: Error) => results.failures.push(error.message));
   }

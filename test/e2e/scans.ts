@@ -1,60 +1,42 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { dump } from 'js-yaml';
-import type { ListrTask } from 'listr2';
 import { scans as pipelineScans } from '../../cli/scan/scans';
 import type { Written } from '../../cli/scan/written';
 import { providers } from '../../config/versions';
 import { synthesize } from '../../synth/synthesize';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
-import { synthesizeAll } from '../all-stacks';
-import type { AccountRun } from './account-run';
-import { findNoSecret } from './leaks';
-import { type Results, Skip } from './results';
+import { sampleOf } from '../sample';
+import type { Results } from './results';
+import { runFolder } from './run-folder';
 
-/** What is read when all is over. */
-export function scans(run: AccountRun, results: Results): ListrTask[] {
-  const all = lazily(() => synthesized(run));
-  return [
-    results.check('no token, password, key or value of the run is in its states, plans, logs or output', async () => {
-      if (!run.rootToken) throw new Skip('no Vault was initialized');
-      return findNoSecret(run.secrets, [run.folder]);
-    }),
+/** The scans of a pipeline accept the stacks of the example project, and each finds a planted fault. */
+export async function checkScans(results: Results): Promise<void> {
+  const { stacks, outdir, write } = synthesize({ outdir: join(runFolder, 'all.out') });
+  write();
+  await results.run([
     ...Object.entries(pipelineScans).map(([name, { title, run: scan }]) =>
-      results.check(`scan: ${title}`, (say) => {
-        const { stacks, ...others } = all();
-        // Terraform takes seconds for each stack and chart, and has accepted the stacks of `local` before.
-        const isSlow = name === 'terraform' || name === 'pods';
-        const some = isSlow ? stacks.filter((one) => one.environment.name === 'prod') : stacks;
-        return scan({ ...others, stacks: some }, say);
-      }),
+      results.check(`scan: ${title}`, (say) => scan({ outdir, stacks: stacksFor(name, stacks), repository: '.' }, say)),
     ),
     ...Object.entries(plantedFaults).map(([name, { plant, finding }]) =>
       results.check(`scan: ${name} finds a planted fault`, async (say) => {
         const scan = pipelineScans[name as keyof typeof plantedFaults];
-        const found = await scan.run(plant(join(run.folder, 'planted', name)), say).catch((error: Error) => error);
+        const found = await scan
+          .run(plant(join(runFolder, 'planted', name), stacks), say)
+          .catch((error: Error) => error);
         if (found instanceof Error && finding.test(found.message)) return undefined;
         throw found instanceof Error ? found : new Error(`it found nothing in ${found}`);
       }),
     ),
-  ];
+  ]);
 }
 
-function lazily<T>(make: () => T): () => T {
-  let made: T | undefined;
-  return () => {
-    made ??= make();
-    return made;
-  };
-}
-
-/** The stacks of all environments. */
-function synthesized({ folder }: AccountRun): Written {
-  const outdir = join(folder, 'all.out');
-  const { stacks, write } = synthesize({ outdir });
-  write();
-  return { outdir, stacks, repository: '.' };
+/** Terraform takes seconds for each stack and chart, so its scans get only `prod`. */
+function stacksFor(scan: string, stacks: readonly SynthesizedStack[]): readonly SynthesizedStack[] {
+  const ofProd = stacks.filter(({ environment }) => environment.name === 'prod');
+  if (scan === 'terraform') return sampleOf('stacks that Terraform validates', ofProd, 5, ({ name }) => name);
+  return scan === 'pods' ? ofProd : stacks;
 }
 
 const aws = { source: 'hashicorp/aws', version: providers.aws };
@@ -81,18 +63,18 @@ const plantedFaults = {
     finding: /secretNamee/,
   },
   gator: {
-    plant: (folder) => {
-      const misspelled = JSON.stringify(rules()).replace('spec.?externalIPs', 'spec.?externalIp');
+    plant: (folder, stacks) => {
+      const misspelled = JSON.stringify(rules(stacks)).replace('spec.?externalIPs', 'spec.?externalIp');
       return plantedStack(folder, { helm_release: JSON.parse(misspelled) });
     },
     finding: /^dev-planted: capturing: admitted$/,
   },
   pods: {
-    plant: (folder) => {
+    plant: (folder, stacks) => {
       const template = { spec: { containers: [{ name: 'planted', image: 'docker.io/hashicorp/vault:2.0.4' }] } };
       const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'planted' }, spec: { template } };
       const planted = { name: 'planted', namespace: 'shop', chart, values: [dump({ resources: [job] })] };
-      return plantedStack(folder, { helm_release: { ...rules(), planted } }, { helm });
+      return plantedStack(folder, { helm_release: { ...rules(stacks), planted } }, { helm });
     },
     finding: /^dev: Job-planted: planted: Set resources/,
   },
@@ -117,13 +99,13 @@ const plantedFaults = {
   },
 } satisfies Record<
   keyof typeof pipelineScans,
-  { readonly plant: (folder: string) => Written; readonly finding: RegExp }
+  { readonly plant: (folder: string, stacks: readonly SynthesizedStack[]) => Written; readonly finding: RegExp }
 >;
 
 /** The releases with Gatekeeper's rules in production. */
-function rules(): Block {
-  const releases = synthesizeAll()
-    .stacks.find(({ name }) => name === 'prod-admission')!
+function rules(stacks: readonly SynthesizedStack[]): Block {
+  const releases = stacks
+    .find(({ name }) => name === 'prod-admission')!
     .resources('helm_release')
     .filter(({ config }) => String(config['name']).startsWith('constraint'));
   return Object.fromEntries(releases.map(({ config }) => [config['name'], { ...config, chart }]));
