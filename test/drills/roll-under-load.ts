@@ -32,9 +32,11 @@ async function rollOnce(world: World, say: Say) {
     const archive = await (await world.vault()).transfer('GET', 'sys/storage/raft/snapshot');
     return `index ${(await openSnapshot(archive)).index}`;
   };
+  const leader = await world.nodes.leader();
   const start = Date.now();
   const restarted = await rollingRestart({ ...world.cluster(), takeSnapshot, log: say, timeoutSeconds: 60 });
   const seconds = (Date.now() - start) / 1000;
   if (restarted.length !== world.nodes.all.length) throw new Error(`only ${restarted.join()} were restarted`);
+  if (restarted.at(-1) !== leader.name) throw new Error(`${leader.name} led, and was not the last: ${restarted}`);
   return { restarted, seconds };
 }

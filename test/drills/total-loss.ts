@@ -1,3 +1,4 @@
+import { rejects } from 'node:assert/strict';
 import { VaultClient } from '../../cli/clients/vault';
 import { planRestore, readCanary, restore, saveSnapshot } from '../../cli/snapshot/restore';
 import type { SnapshotStore } from '../../cli/snapshot/store';
@@ -10,6 +11,7 @@ import {
   overwrite,
   refuseDifferences,
 } from '../e2e/vault-contents';
+import { sampleSize } from '../sample';
 import { type Drill, repeated } from './drill';
 import { snapshotBucket } from './snapshot-bucket';
 import type { World } from './world';
@@ -25,8 +27,9 @@ export const totalLoss: Drill = {
     const store = await snapshotBucket(world);
     // Those of other drills would end meanwhile.
     await (await world.vault()).expect('POST', 'sys/leases/revoke-prefix/auth', { body: {}, seconds: 30 });
-    say(`${SECRETS} secrets`);
-    await fillVault(await world.vault(), SECRETS);
+    const secrets = sampleSize('secrets in the drill total-loss', SECRETS, 1000);
+    say(`${secrets} secrets`);
+    await fillVault(await world.vault(), secrets);
     const before = await contentsOf(await world.vault());
     const rounds = await repeated(() => loseAll(world, store, before, say), 2);
     await issueCertificate(await world.vault());
@@ -60,7 +63,9 @@ async function loseAll(world: World, store: SnapshotStore, before: Contents, say
   const empty = new VaultClient((await world.nodes.leader()).address, world.authority.pem, root);
   const { environment } = world;
   const snapshot = await store.read('latest');
-  const plan = await planRestore({ environment, vault: empty, snapshot, store, fromOtherCluster: true });
+  const request = { environment, vault: empty, snapshot, store };
+  await rejects(planRestore({ ...request, fromOtherCluster: false }), /--from-other-cluster/);
+  const plan = await planRestore({ ...request, fromOtherCluster: true });
   const { seconds: restored } = await restore(plan, say);
   await readCanary(await world.vault(), 'snapshot-drill/0');
   const recovered = (Date.now() - start) / 1000;

@@ -7,9 +7,9 @@ import { requireEmpty } from './plan-gaps';
 import { type Results, Skip } from './results';
 import { reviewedChange } from './reviewed-change';
 
-/** Applies the stacks of AWS, and plans them again. `strongroom bootstrap` has applied the first one. */
+/** Applies the stacks of AWS, and plans them again. `strongroom bootstrap` does both for the first one. */
 export function awsStacks(run: AccountRun, results: Results): ListrTask[] {
-  const waves = wavesAmong(run.awsStacks.filter(({ part }) => part !== 'bootstrap'));
+  const stacks = run.awsStacks.filter(({ part }) => part !== 'bootstrap');
   return [
     results.phase('Commands', () => [
       results.check('apply: a login to another account is refused', () =>
@@ -17,11 +17,11 @@ export function awsStacks(run: AccountRun, results: Results): ListrTask[] {
       ),
       results.check('apply: stopped while it creates the network, it starts no other stack', () => stopApply(run)),
     ]),
-    ...waves.map((wave) => {
+    ...wavesAmong(stacks).map((wave) => {
       const names = wave.map(({ part }) => part).join(', ');
       return results.phase(`Apply ${names}`, () => wave.map((stack) => apply(run, results, stack)), wave.length);
     }),
-    results.phase('Plan again', () => run.awsStacks.map((stack) => planAgain(run, results, stack)), 2),
+    results.phase('Plan again', () => stacks.map((stack) => planAgain(run, results, stack)), 2),
     results.phase('Reviewed change', () => reviewedChange(run, results)),
   ];
 }

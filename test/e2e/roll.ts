@@ -9,27 +9,13 @@ import type { Results } from './results';
 
 const MOUNT = 'e2e-roll';
 
-/** Nodes are replaced and certificates renewed while clients write and read; needs three nodes that are initialized. */
+/** A roll stops at an unhealthy node, and certificates are renewed under load. Needs three initialized nodes. */
 export function rolling(run: AccountRun, results: Results): ListrTask[] {
   return [
-    results.check('roll: all nodes restart under load, the leader last, and no request is lost', () => rollAll(run)),
     results.check('roll: one node that is away stops it before anything is touched', () => refuse(run)),
     results.check('roll: it stops at a node that does not come back, and goes on once that is well', () => goOn(run)),
     results.check('certificate: SIGHUP serves the new one from every node, and the leader stays', () => reload(run)),
   ];
-}
-
-async function rollAll(run: AccountRun): Promise<string> {
-  const { cluster } = await ready(run);
-  const before = await run.nodes.leader();
-  const load = await begin(run);
-  const start = Date.now();
-  const restarted = await rollingRestart({ ...cluster, takeSnapshot: () => snapshot(run), log: () => {} });
-  const seconds = ((Date.now() - start) / 1000).toFixed(1);
-  const report = await load.stop();
-  if (restarted.at(-1) !== before.name) throw new Error(`${before.name} led, and was not the last: ${restarted}`);
-  if (restarted.length !== run.nodes.all.length) throw new Error(`only ${restarted} were restarted`);
-  return `${seconds} s, ${await describe(load, report)}`;
 }
 
 async function refuse(run: AccountRun): Promise<string> {

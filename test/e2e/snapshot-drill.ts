@@ -13,25 +13,17 @@ import { awsAccess } from '../../cli/clients/aws';
 import { VaultClient } from '../../cli/clients/vault';
 import { chunksOf } from '../../cli/content';
 import { openSnapshot } from '../../cli/snapshot/archive';
-import { planRestore, readCanary, restore, saveSnapshot } from '../../cli/snapshot/restore';
+import { planRestore, restore, saveSnapshot } from '../../cli/snapshot/restore';
 import { beforeRestore, type ListedSnapshot, SnapshotStore, type StoredSnapshot } from '../../cli/snapshot/store';
 import { unsealKeyAlias } from '../../stacks/names';
 import type { AccountRun } from './account-run';
 import { type Results, Skip } from './results';
-import {
-  type Contents,
-  contentsOf,
-  fillVault,
-  issueCertificate,
-  overwrite,
-  readValue,
-  refuseDifferences,
-} from './vault-contents';
+import { fillVault, overwrite, readValue } from './vault-contents';
 
 /** Static secrets that the drill writes. */
 const COUNT = 500;
 
-/** Snapshots of a Vault that runs, kept in an S3 that is emulated; the last of all, since it loses that Vault and brings it back. */
+/** Snapshots of a Vault that runs, kept in an S3 that is emulated. */
 export function snapshotDrill(run: AccountRun, results: Results): ListrTask[] {
   const drill = new SnapshotDrill(run);
   return [
@@ -41,7 +33,6 @@ export function snapshotDrill(run: AccountRun, results: Results): ListrTask[] {
       drill.forbidden(),
     ),
     results.check('snapshot: restored in place; what was there before is kept', () => drill.inPlace()),
-    results.check('snapshot: all nodes lost, and all that they held is back', () => drill.totalLoss()),
     results.check('snapshot: nothing of the drill is left in the bucket', () => drill.removeAll()),
   ];
 }
@@ -50,7 +41,6 @@ class SnapshotDrill {
   private readonly store: SnapshotStore;
   private readonly s3: S3Client;
   private saved?: ListedSnapshot;
-  private before!: Contents;
 
   constructor(private readonly run: AccountRun) {
     this.store = SnapshotStore.of(run.environment);
@@ -66,7 +56,6 @@ class SnapshotDrill {
     secrets.push(...(await fillVault(await this.vault(), COUNT)).slice(0, 20));
     const leader = await nodes.leader();
     const standby = nodes.all.find((node) => node !== leader)!;
-    this.before = await contentsOf(await this.vault());
     this.saved = await saveSnapshot(this.clientOf(standby.address), this.store);
     const { archive, cluster, name } = await this.store.read('latest');
     const facts = await openSnapshot(archive);
@@ -88,18 +77,18 @@ class SnapshotDrill {
     };
     for (const [refusal, damaged] of Object.entries(all)) {
       const snapshot = { ...(await this.latest()), archive: damaged };
-      await refused(this.plan(snapshot, false), refusal);
+      await refused(this.plan(snapshot), refusal);
     }
     return Object.keys(all).join(', ');
   }
 
   async forbidden(): Promise<string> {
     const snapshot = await this.latest();
-    await refused(this.plan({ ...snapshot, cluster: { name: 'foreign', id: '0' } }, false), 'is from the cluster');
+    await refused(this.plan({ ...snapshot, cluster: { name: 'foreign', id: '0' } }), 'is from the cluster');
     const kms = new KMSClient(awsAccess(this.run.environment));
     const KeyId = (await openSnapshot(snapshot.archive)).sealKeys[0]!.split('/').at(-1)!;
     await kms.send(new DisableKeyCommand({ KeyId }));
-    await refused(this.plan(snapshot, false), `alias/${unsealKeyAlias(this.run.environment.name)}`).finally(() =>
+    await refused(this.plan(snapshot), `alias/${unsealKeyAlias(this.run.environment.name)}`).finally(() =>
       kms.send(new EnableKeyCommand({ KeyId })),
     );
     return KeyId;
@@ -110,47 +99,13 @@ class SnapshotDrill {
     const was = await readValue(vault, 0);
     const written = await overwrite(vault, 0);
     this.run.secrets.push(written);
-    const plan = await this.plan(await this.latest(), false);
+    const plan = await this.plan(await this.latest());
     const { seconds, savedAs } = await restore(plan, () => {});
     if ((await readValue(await this.vault(), 0)) !== was) throw new Error('the value of the snapshot is not back');
     if (!savedAs.endsWith(beforeRestore)) throw new Error(`what was there is called ${savedAs}`);
     if ((await this.latest()).name !== this.saved?.name) throw new Error('it is the latest now');
     await openSnapshot((await this.store.read(savedAs)).archive);
     return `open and led after ${seconds.toFixed(1)} s; ${savedAs} has what was there`;
-  }
-
-  async totalLoss(): Promise<string> {
-    const { nodes, secrets } = this.run;
-    const lost = await overwrite(await this.vault(), 0);
-    secrets.push(lost);
-    await nodes.stop();
-    for (const node of nodes.all) node.loseData();
-    const start = Date.now();
-    await Promise.all(nodes.all.map((node) => node.start()));
-    const [first] = nodes.all;
-    const init = await first!.client.expect('PUT', 'sys/init', { body: { recovery_shares: 1, recovery_threshold: 1 } });
-    secrets.push(init.root_token, ...init.recovery_keys, ...init.recovery_keys_base64);
-    await Promise.all(nodes.all.map((node) => node.untilUnsealed()));
-    await nodes.untilOneMayFail(init.root_token);
-
-    const empty = this.clientOf((await nodes.leader()).address, init.root_token);
-    const snapshot = await this.latest();
-    await refused(this.plan(snapshot, false, empty), '--from-other-cluster');
-    const { seconds } = await restore(await this.plan(snapshot, true, empty), () => {});
-    const vault = await this.vault();
-    await readCanary(vault, 'snapshot-drill/0');
-    const rto = (Date.now() - start) / 1000;
-
-    refuseDifferences(this.before, await contentsOf(vault));
-    await issueCertificate(vault);
-    const { status } = await vault.call('GET', 'auth/token/lookup-self', { token: init.root_token });
-    if (status !== 403) throw new Error('the root token of the new cluster is still good');
-    await Promise.all(nodes.all.map((node) => node.untilUnsealed()));
-    await nodes.untilOneMayFail(this.run.root.token);
-    return (
-      `${this.before.size} things as before, the one write since then lost; ${seconds.toFixed(1)} s from snapshot to service, ` +
-      `${rto.toFixed(1)} s from empty machines to the first secret`
-    );
   }
 
   /** For the bucket to be destroyed. AWS would refuse this: the bucket's policy lets nobody. */
@@ -171,14 +126,14 @@ class SnapshotDrill {
     return this.store.read('latest');
   }
 
-  private async plan(snapshot: StoredSnapshot, fromOtherCluster: boolean, vault?: VaultClient) {
+  private async plan(snapshot: StoredSnapshot) {
     const { environment } = this.run;
     return planRestore({
       environment,
-      vault: vault ?? (await this.vault()),
+      vault: await this.vault(),
       snapshot,
       store: this.store,
-      fromOtherCluster,
+      fromOtherCluster: false,
     });
   }
 
@@ -187,8 +142,8 @@ class SnapshotDrill {
     return this.clientOf((await this.run.nodes.leader()).address);
   }
 
-  private clientOf(address: string, token = this.run.root.token): VaultClient {
-    return new VaultClient(address, this.run.authority.pem, token);
+  private clientOf(address: string): VaultClient {
+    return new VaultClient(address, this.run.authority.pem, this.run.root.token);
   }
 }
 

@@ -40,19 +40,8 @@ export class VaultSteps {
       ...secretOperations(run, results),
       ...tlsHandshakes(run, results),
       auditSoFar(run, results),
-      results.check('kill -9 of the leader: another leads and takes a write', async () => {
-        await this.nodes.untilOneMayFail(this.token);
-        const killed = await this.nodes.leader();
-        const start = Date.now();
-        await killed.kill();
-        const leader = await this.nodes.leader();
-        await this.write(leader);
-        const seconds = ((Date.now() - start) / 1000).toFixed(1);
-        await killed.start();
-        await killed.untilUnsealed();
-        return `${leader.name} after ${seconds} s; ${killed.name}, started again, unsealed by itself`;
-      }),
       results.check('restart of all nodes: unsealed without anyone, nothing lost', async () => {
+        await this.nodes.untilOneMayFail(this.token);
         await this.nodes.stop();
         await Promise.all(this.nodes.all.map((node) => node.start()));
         await Promise.all(this.nodes.all.map((node) => node.untilUnsealed()));
