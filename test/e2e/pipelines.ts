@@ -58,6 +58,13 @@ export function pipelines(run: AccountRun, results: Results): ListrTask[] {
         throw new Error(JSON.stringify(comments));
       return comments[0]!.body.split('\n')[1];
     }),
+    results.check('drift: an issue is opened', async () => {
+      // Both workflows plan with the same job, so this takes the review of the pull request.
+      await job().run('drift.yml', 'issue');
+      const [issue] = job().runner.github.issues;
+      if (!issue?.body.includes('description')) throw new Error(JSON.stringify(job().runner.github.issues));
+      return undefined;
+    }),
     results.check('pull request: its job can neither save plans nor apply', async () => {
       for (const [file, other] of [
         ['apply.yml', 'plan'],
@@ -71,13 +78,6 @@ export function pipelines(run: AccountRun, results: Results): ListrTask[] {
           );
         if (!refusal.includes('This job cannot assume')) throw new Error(refusal);
       }
-      return undefined;
-    }),
-    results.check('drift: an issue is opened', async () => {
-      await job().run('plan.yml', 'plan', claims.nightly);
-      await job().run('drift.yml', 'issue');
-      const [issue] = job().runner.github.issues;
-      if (!issue?.body.includes('description')) throw new Error(JSON.stringify(job().runner.github.issues));
       return undefined;
     }),
     results.check('apply: the plan of main is saved, summarized and applied', async () => {
