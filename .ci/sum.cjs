@@ -14,8 +14,8 @@ const add = (passed, failed, skipped) => {
 const repeat = (title, message) => console.log(`FAILED ${title}: ${message.trim().slice(0, 2000)}\n`);
 
 const times = parts.map((name) => {
-  const [start, wall = 0, user = 0, system = 0] = read(`${name}.time`).split(' ').map(Number);
-  return { name, start, wall, cpu: user + system };
+  const [start, wall, ...cpu] = `${read(`${name}.time`)} ${read(`${name}.cpu`)}`.split(/\s/).map(Number);
+  return { name, start, wall, cpu: cpu.reduce((sum, seconds) => sum + seconds, 0) };
 });
 const total = {
   name: 'all',
