@@ -2,13 +2,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { stacksAt } from '../../synth/base-branch';
 import { commitWith } from './commit-with';
 
-test('the stacks of another commit are synthesized with their dependencies, and nothing of the checkout stays', () => {
-  const stacks = stacksAt('HEAD');
-  const vault = stacks.find(({ name }) => name === 'prod-vault');
-  expect(vault).toMatchObject({ part: 'vault', dependencies: expect.arrayContaining(['prod-vault-server']) });
-  expect(existsSync(vault!.directory)).toBe(false);
-});
-
 test('a commit that does not exist or cannot be synthesized is one sentence', () => {
   expect(() => stacksAt('no-such-branch')).toThrow("There is no commit 'no-such-branch' here. Fetch it first.");
   const broken = commitWith('main.ts', 'console.error("dev: network.cidr: wrong\\nmore"); process.exit(1);');
@@ -21,7 +14,7 @@ test('a package that only the other commit needs is named', () => {
   expect(() => stacksAt(commitWith('main.ts', "import 'left-pad';"))).toThrow('it needs the package left-pad.');
 });
 
-test('an expired waiver of the other commit does not stop the branch that deletes it', () => {
+test('another commit is synthesized with its dependencies, despite an expired waiver, and nothing of the checkout stays', () => {
   const waiver = "{ rule: 'SR-S3-01', at: '*', reason: 'A test.', owner: 'ann', expires: '2020-01-01' }";
   const config = readFileSync('strongroom.config.ts', 'utf8').replace(
     /(defineConfig\(.*?)environments,/s,
@@ -29,4 +22,7 @@ test('an expired waiver of the other commit does not stop the branch that delete
   );
   const stacks = stacksAt(commitWith('strongroom.config.ts', config));
   expect([...new Set(stacks.map(({ environment }) => environment.name))]).toEqual(['local']);
+  const vault = stacks.find(({ name }) => name === 'local-vault');
+  expect(vault).toMatchObject({ part: 'vault', dependencies: expect.arrayContaining(['local-vault-server']) });
+  expect(existsSync(vault!.directory)).toBe(false);
 });

@@ -11,7 +11,7 @@ const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('after an interrupted move of the state, the next run changes nothing, and deletes the local file', async () => {
-  const { environments, stacks } = synthesize({ outdir: join(folder, 'first') });
+  const { environments, stacks } = synthesize({ environment: 'local', outdir: join(folder, 'first') });
   const stack = stacks.find(({ name }) => name === 'local-bootstrap')!;
   const local = environments.find(({ name }) => name === 'local')!;
   const resources = stack.allResources().map(({ type, address }) => {

@@ -11,7 +11,7 @@ import { useAws } from '../use-aws';
 restoreAfterEach();
 
 const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
-const { environments, stacks } = synthesize({ outdir: join(folder, 'cdktf.out') });
+const { environments, stacks } = synthesize({ environment: 'dev', outdir: join(folder, 'cdktf.out') });
 const stack = stacks.find(({ name }) => name === 'dev-bootstrap')!;
 const noBucket = { status: 404, body: '<Error><Code>NoSuchBucket</Code></Error>' };
 const resource = (type: string, status?: string) => {
