@@ -1,11 +1,11 @@
 import { cpus } from 'node:os';
 import { accessReport } from '../checks/access/report';
-import { table } from '../cli/output';
 import { Acl, type Request } from '../constructs/vault/acl/acl';
 import { parse } from '../constructs/vault/acl/parse';
 import { PolicyDocument } from '../constructs/vault/acl/policy-document';
 import { review } from '../constructs/vault/acl/review';
 import { runProgram } from '../synth/run-program';
+import { table } from '../toolkit/text';
 import { NaiveAcl } from './naive-acl';
 import { wildcardTenants } from './wildcard-tenants';
 

@@ -2,12 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { Child } from '../cli/clients/process';
-import { table } from '../cli/output';
-import type { Review } from '../cli/plan/review';
 import { libraryRoot } from '../config/library';
 import { runProgram } from '../synth/run-program';
 import { startDevVault } from '../test/servers/dev-vault';
+import { Child } from '../toolkit/clients/process';
+import type { Review } from '../toolkit/review/plan/review';
+import { table } from '../toolkit/text';
 import { emulatedAccount } from './emulated-account';
 
 /**

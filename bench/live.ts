@@ -5,8 +5,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { table } from '../cli/output';
 import { startDevVault } from '../test/servers/dev-vault';
+import { table } from '../toolkit/text';
 
 const [policies = 500, entities = policies / 5] = process.argv.slice(2).map(Number).filter(Boolean);
 const teams = Math.ceil(policies / 10);

@@ -1,11 +1,11 @@
-import { comment } from '../cli/plan/comment';
-import { review } from '../cli/plan/review';
-import { synthesizedPlan } from '../cli/plan/synthesized-plan';
-import { terminalText } from '../cli/plan/terminal';
 import { runProgram } from '../synth/run-program';
 import { synthesize } from '../synth/synthesize';
 import { SynthesizedStack } from '../synth/synthesized-stack';
 import type { Block } from '../synth/terraform-json';
+import { comment } from '../toolkit/review/plan/comment';
+import { review } from '../toolkit/review/plan/review';
+import { synthesizedPlan } from '../toolkit/review/plan/synthesized-plan';
+import { terminalText } from '../toolkit/review/plan/terminal';
 
 /** Summarizes plans of all stacks of all environments, in which every resource changes. */
 runProgram(() => {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { runStacks } from '../cli/run-stacks';
 import { runProgram } from '../synth/run-program';
 import { synthesizeOne } from '../synth/synthesize';
+import { runStacks } from '../toolkit/terraform/run-stacks';
 
 /** Compares `strongroom plan` with its Terraform commands alone, in the same order. Run it in the shell of `strongroom up`. */
 runProgram(async () => {

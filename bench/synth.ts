@@ -1,6 +1,6 @@
 import { cpus } from 'node:os';
-import { table } from '../cli/output';
 import { runProgram } from '../synth/run-program';
+import { table } from '../toolkit/text';
 import { measure } from './measure';
 
 const RUNS = 3;

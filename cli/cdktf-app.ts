@@ -5,7 +5,7 @@ import { writeUnchecked } from '../synth/base-branch';
 import { findProjectRoot } from '../synth/load-project';
 import { runProgram } from '../synth/run-program';
 import { synthesize } from '../synth/synthesize';
-import { refuseChanges } from './refused-changes';
+import { refuseChanges } from '../toolkit/review/refused-changes';
 
 /**
  * Synthesizes all environments of a project, for `cdktf synth`, `cdktf diff` and `cdktf deploy`. If a guardrail has a finding, it writes

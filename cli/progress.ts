@@ -70,7 +70,7 @@ export class Steps {
   async run(tasks: readonly ListrTask[]): Promise<void> {
     await new Listr([...tasks], {
       exitOnError: false,
-      // Whoever starts processes ends them in good order: see cli/clients/process.ts.
+      // Whoever starts processes ends them in good order: see toolkit/clients/process.ts.
       registerSignalListeners: false,
       fallbackRenderer: 'simple',
       rendererOptions: { collapseSubtasks: false, collapseErrors: false, collapseSkips: false, timer: PRESET_TIMER },

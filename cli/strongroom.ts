@@ -6,7 +6,7 @@ import { addDeployCommands } from './commands/deploy';
 import { addOperateCommands } from './commands/operate';
 import { addReviewCommands } from './commands/review';
 import { addStartCommands } from './commands/start';
-import { withSafeConsole } from './safe-console';
+import { withSafeConsole } from './terminal/safe-console';
 import { sentenceFor } from './usage-error';
 
 /** Defines every command with its options. The code of a command is loaded when it runs, because the AWS clients load slowly. */
@@ -41,7 +41,7 @@ async function parse(args: readonly string[]): Promise<void> {
     await program.parseAsync(args, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) {
-      const { VaultRefusal } = await import('./clients/vault');
+      const { VaultRefusal } = await import('../toolkit/clients/vault');
       throw error instanceof VaultRefusal ? new UserError(`Vault refuses ${error.message}`) : error;
     }
     // Commander has already printed the help or the version.

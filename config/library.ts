@@ -29,6 +29,7 @@ export const libraryFolders = [
   'stacks',
   'synth',
   'checks',
+  'toolkit',
   'cli',
   'region',
 ] as const;

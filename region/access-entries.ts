@@ -1,4 +1,4 @@
-import { hasAssumed } from '../cli/clients/aws';
+import { hasAssumed } from '../toolkit/clients/aws';
 
 /** A member of one of the collections of EKS, such as an add-on. */
 export type EksMember = Record<string, unknown>;

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Child } from '../cli/clients/process';
 import type { Environment } from '../config/environment';
 import { nameOf } from '../stacks/names';
 import { checksumsVariable } from '../synth/provider-checksums';
+import { Child } from '../toolkit/clients/process';
 import { authority, issue } from './authority';
 import { clusterUrls, Eks, type EksProps } from './eks';
 import { Iam } from './iam';

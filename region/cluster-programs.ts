@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gatekeeperPin } from '../cli/scan/scanners';
-import { finish, type MissingTool, type Progress, type Tool } from '../cli/toolchain/tool';
+import { gatekeeperPin } from '../toolkit/review/scan/scanners';
+import { finish, type MissingTool, type Progress, type Tool } from '../toolkit/toolchain/tool';
 import { installPackages } from './debian-packages';
 import { findPinnedTool, type PinnedTool } from './tools';
 

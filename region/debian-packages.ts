@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { finish, output, type Progress } from '../cli/toolchain/tool';
 import { UserError } from '../constructs/user-error';
+import { finish, output, type Progress } from '../toolkit/toolchain/tool';
 
 /** Installs as if nothing was installed yet, without the locks of this machine's package manager. */
 const intoNothing = ['-o', 'Dir::State::status=/dev/null', '-o', 'Debug::NoLocking=1', '--no-install-recommends'];

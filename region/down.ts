@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { cacheFolder } from '../cli/toolchain/cache';
 import { UserError } from '../constructs/user-error';
+import { cacheFolder } from '../toolkit/toolchain/cache';
 import { deleteRemains, ownNamespaces } from './namespaces';
 
 /** Stops the regions of this user, and deletes their cgroups and files. Those of a region that was killed are deleted too. */

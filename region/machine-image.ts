@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { Child } from '../cli/clients/process';
-import { cacheFolder, intoCache } from '../cli/toolchain/cache';
-import { finish } from '../cli/toolchain/tool';
+import { Child } from '../toolkit/clients/process';
+import { cacheFolder, intoCache } from '../toolkit/toolchain/cache';
+import { finish } from '../toolkit/toolchain/tool';
 import { regionFolder } from './namespaces';
 
 const prefix = 'machine-image-';

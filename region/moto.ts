@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { Child } from '../cli/clients/process';
+import { Child } from '../toolkit/clients/process';
 import type { KeyPair } from './authority';
 
 export interface MotoProps {

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheFolder } from '../cli/toolchain/cache';
+import { cacheFolder } from '../toolkit/toolchain/cache';
 import { createCgroup } from './cgroups';
 
 /** Name of the cgroups of the region, which its nodes are in. */

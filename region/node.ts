@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Child } from '../cli/clients/process';
+import { Child } from '../toolkit/clients/process';
 import { authority, containerSpec, issue } from './authority';
 import { createCgroup } from './cgroups';
 import type { ControlPlane } from './control-plane';

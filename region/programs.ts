@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheFolder } from '../cli/toolchain/cache';
-import type { MissingTool, Progress, Tool } from '../cli/toolchain/tool';
 import { UserError } from '../constructs/user-error';
+import { cacheFolder } from '../toolkit/toolchain/cache';
+import type { MissingTool, Progress, Tool } from '../toolkit/toolchain/tool';
 import { findClusterProgram } from './cluster-programs';
 import { findEtcd, findKubernetes, findMoto, findPostgres, findRedis, findVault } from './tools';
 

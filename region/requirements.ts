@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, statfsSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
-import { chartsOf, imagesOf } from '../cli/list';
-import { cacheFolder } from '../cli/toolchain/cache';
-import { output } from '../cli/toolchain/tool';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { terraformCommand, terraformProgram } from '../synth/terraform-program';
+import { chartsOf, imagesOf } from '../toolkit/review/list';
+import { cacheFolder } from '../toolkit/toolchain/cache';
+import { output } from '../toolkit/toolchain/tool';
 import { canCreateCgroups } from './cgroups';
 import { csiImages } from './images/csi-images';
 import { recipes, testRecipes } from './images/images';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
-import { findGoTool, type GoTool } from '../cli/toolchain/go-tool';
-import { findPythonTool } from '../cli/toolchain/python-tool';
-import { findSystemTool } from '../cli/toolchain/system-tool';
-import type { MissingTool, Progress, Tool } from '../cli/toolchain/tool';
+import { findGoTool, type GoTool } from '../toolkit/toolchain/go-tool';
+import { findPythonTool } from '../toolkit/toolchain/python-tool';
+import { findSystemTool } from '../toolkit/toolchain/system-tool';
+import type { MissingTool, Progress, Tool } from '../toolkit/toolchain/tool';
 
 export interface PinnedTool extends Omit<GoTool, 'source'> {
   /** Folder whose go.mod pins it, relative to `region/pins/`. @default - the name */

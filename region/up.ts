@@ -1,14 +1,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
-import { colour } from '../cli/output';
-import { poll } from '../cli/poll';
 import { type Say, Steps } from '../cli/progress';
 import type { Environment } from '../config/environment';
 import { libraryRoot } from '../config/library';
 import { UserError } from '../constructs/user-error';
 import { loadProject } from '../synth/load-project';
 import { synthesizeOne } from '../synth/synthesize';
+import { poll } from '../toolkit/poll';
+import { colour } from '../toolkit/text';
 import { regionVariables } from './aws';
 import { deployableEnvironment } from './deployable';
 import { Deployment } from './deployment';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import type { VaultClient } from '../cli/clients/vault';
 import { UserError } from '../constructs/user-error';
 import { type Block, texts } from '../synth/terraform-json';
+import type { VaultClient } from '../toolkit/clients/vault';
 import type { IdentityProvider } from './identity-provider';
 
 /** Returns the token of a CI job that a JWT role accepts. @param other Claims that differ from those of the role. @default - none */

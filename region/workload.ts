@@ -1,9 +1,9 @@
 import { principalsOf } from '../checks/access/principals';
-import { declaredSecrets } from '../cli/secrets';
 import { images } from '../config/versions';
 import { vaultUser } from '../constructs/vault-server/names';
 import type { SynthesizedStack } from '../synth/synthesized-stack';
 import { texts } from '../synth/terraform-json';
+import { declaredSecrets } from '../toolkit/operate/secrets/secrets';
 
 /** A workload that may read a secret. */
 export interface Reader {

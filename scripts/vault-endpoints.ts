@@ -1,11 +1,11 @@
 // Writes constructs/vault/acl/endpoint-table.ts from the OpenAPI document of a dev server. Needs `vault` on the PATH.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { paragraph } from '../cli/output';
 import { libraryRoot } from '../config/library';
 import { groupBy } from '../constructs/vault/acl/group-by';
 import { runProgram } from '../synth/run-program';
 import { startDevVault } from '../test/servers/dev-vault';
+import { paragraph } from '../toolkit/text';
 
 const engines = ['aws', 'database', 'kv', 'pki', 'ssh', 'transit'];
 const authMethods = ['approle', 'jwt', 'kubernetes', 'userpass'];

@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { generateKey } from 'openpgp';
-import { keysIn } from '../cli/init/openpgp-keys';
 import { blocks } from '../synth/terraform-json';
+import { keysIn } from '../toolkit/deploy/init/openpgp-keys';
 
 const root = join(__dirname, '..');
 const files = execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' })
@@ -66,7 +66,7 @@ const refusedIn = (text: string) =>
 
 test('no tracked manifest has a Secret with data, or a version that External Secrets no longer serves', () => {
   // Templates of pipelines are YAML only when they are filled in.
-  const manifests = files.filter((file) => /\.ya?ml$/.test(file) && !file.startsWith('cli/templates/pipelines/'));
+  const manifests = files.filter((file) => /\.ya?ml$/.test(file) && !file.startsWith('toolkit/project/templates/pipelines/'));
   expect(manifests.some((file) => file.startsWith('manifests/'))).toBe(true);
   const refused = manifests.flatMap((file) =>
     refusedIn(readFileSync(join(root, file), 'utf8')).map((object) => `${file}: ${object}`),

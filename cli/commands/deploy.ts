@@ -15,7 +15,9 @@ export function addDeployCommands(program: Command): void {
     .argument(...environment)
     .option(...json)
     .option(...strict)
-    .action(async (name, options) => (await import('../preflight/preflight')).preflight(name, options));
+    .action(async (name, options) =>
+      (await import('../../toolkit/deploy/preflight/preflight')).preflight(name, options),
+    );
 
   command(
     program,
@@ -28,7 +30,9 @@ export function addDeployCommands(program: Command): void {
     .option('--plan', 'show what would change, and change nothing')
     .option('--yes', 'do not ask for confirmation')
     .option(...json)
-    .action(async (name, options) => (await import('../bootstrap/bootstrap')).bootstrap(name, options));
+    .action(async (name, options) =>
+      (await import('../../toolkit/deploy/bootstrap/bootstrap')).bootstrap(name, options),
+    );
 
   command(
     program,
@@ -55,7 +59,9 @@ export function addDeployCommands(program: Command): void {
       'allow the apply to delete or replace a resource that holds data. The refusal names the path',
     )
     .option('--yes', 'do not ask for confirmation')
-    .action(async (name, stacks, options) => (await import('../apply')).apply(name, stacks, options));
+    .action(async (name, stacks, options) =>
+      (await import('../../toolkit/deploy/apply/apply')).apply(name, stacks, options),
+    );
 
   command(
     program,
@@ -76,7 +82,7 @@ export function addDeployCommands(program: Command): void {
     .option('--start-over', 'create new shares, because the Vault that was initialized before no longer exists')
     .option('--accept-unproven-login', 'revoke the root token even though no login can be tested from here')
     .option(...json)
-    .action(async (name, options) => (await import('../init/init')).init(name, options));
+    .action(async (name, options) => (await import('../../toolkit/deploy/init/init')).init(name, options));
 
   command(
     program,
@@ -102,7 +108,7 @@ export function addDeployCommands(program: Command): void {
     )
     .option(...dryRun)
     .option(...json)
-    .action(async (name, options) => (await import('../seed/seed')).seed(name, options));
+    .action(async (name, options) => (await import('../../toolkit/deploy/seed/seed')).seed(name, options));
 
   addPipelineCommands(program);
 
@@ -118,8 +124,8 @@ export function addDeployCommands(program: Command): void {
     .option('--yes', 'do not ask for confirmation. Disposable environments only')
     .action(async (name, stack, options) =>
       stack === undefined
-        ? (await import('../destroy/destroy')).destroy(name, options)
-        : (await import('../destroy/destroy-stack')).destroyStack(name, stack, options),
+        ? (await import('../../toolkit/deploy/destroy/destroy')).destroy(name, options)
+        : (await import('../../toolkit/deploy/destroy/destroy-stack')).destroyStack(name, stack, options),
     );
 }
 
@@ -139,7 +145,7 @@ function addPipelineCommands(program: Command): void {
       ).choices(['plan', 'save', 'apply']),
     )
     .argument('[command...]', 'command to run, after --. It is required')
-    .action(async (name, job, command) => (await import('../ci/login')).login(name, job, command));
+    .action(async (name, job, command) => (await import('../../toolkit/deploy/ci/login')).login(name, job, command));
   const reviews = [
     '<folder>',
     'folder with the output of plan --json of each environment',
@@ -151,10 +157,10 @@ function addPipelineCommands(program: Command): void {
       '--changed',
       'print JSON instead: the environments to apply, with the digests of their saved plans. The list ends at the last changed one, or before an incomplete review',
     )
-    .action(async (folder, options) => (await import('../ci/report')).printSummary(folder, options));
+    .action(async (folder, options) => (await import('../../toolkit/deploy/ci/report')).printSummary(folder, options));
   command(ci, 'comment', 'write the merged reviews into one comment on the pull request', 'ci comment reviews')
     .argument(...reviews)
-    .action(async (folder) => (await import('../ci/report')).commentOnPullRequest(folder));
+    .action(async (folder) => (await import('../../toolkit/deploy/ci/report')).commentOnPullRequest(folder));
   command(
     ci,
     'issue',
@@ -162,11 +168,11 @@ function addPipelineCommands(program: Command): void {
     'ci issue reviews',
   )
     .argument(...reviews)
-    .action(async (folder) => (await import('../ci/report')).reportDrift(folder));
+    .action(async (folder) => (await import('../../toolkit/deploy/ci/report')).reportDrift(folder));
   command(
     ci,
     'vulnerabilities',
     "scan the images of the stacks that synth has written, except tenants' images in the account's ECR, and keep one issue open while one has findings, or cannot be scanned",
     'ci vulnerabilities',
-  ).action(async () => (await import('../ci/vulnerabilities')).reportVulnerabilities());
+  ).action(async () => (await import('../../toolkit/deploy/ci/vulnerabilities')).reportVulnerabilities());
 }

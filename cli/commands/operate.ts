@@ -15,7 +15,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option(...json)
     .option(...strict)
-    .action(async (name, options) => (await import('../doctor/doctor')).doctor(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/doctor/doctor')).doctor(name, options));
 
   command(
     program,
@@ -27,7 +27,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option(...json)
     .option(...strict)
-    .action(async (name, options) => (await import('../verify/verify')).verify(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/verify/verify')).verify(name, options));
 
   command(
     program,
@@ -39,7 +39,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option(...dryRun)
     .option('--limit <seconds>', 'time that a node may take to become healthy again', values.seconds, '180')
-    .action(async (name, options) => (await import('../roll/roll')).roll(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/roll/roll')).roll(name, options));
 
   command(
     program,
@@ -52,7 +52,7 @@ export function addOperateCommands(program: Command): void {
     .option(...dryRun)
     .option('--yes', 'do not ask for confirmation')
     .option('--limit <seconds>', 'time that each step may take', values.seconds, '900')
-    .action(async (name, options) => (await import('../resize/resize')).resize(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/resize/resize')).resize(name, options));
 
   command(
     program,
@@ -63,7 +63,7 @@ export function addOperateCommands(program: Command): void {
     .summary('show the age of every secret')
     .argument(...environment)
     .option(...json)
-    .action(async (name, options) => (await import('../rotation')).rotation(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/secrets/rotation')).rotation(name, options));
 
   command(
     program,
@@ -75,7 +75,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option('--secret <path...>', 'only these secrets, as <mount>/<path>')
     .option(...json)
-    .action(async (name, options) => (await import('../rotate')).rotate(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/secrets/rotate')).rotate(name, options));
 
   addSnapshotCommands(program);
 
@@ -91,12 +91,12 @@ function addSnapshotCommands(program: Command): void {
   command(snapshot, 'save', 'take a snapshot now', 'snapshot save prod')
     .argument(...environment)
     .option(...json)
-    .action(async (name, options) => (await import('../snapshot/snapshot')).save(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/snapshot/snapshot')).save(name, options));
   command(snapshot, 'list', 'list snapshots, newest first', 'snapshot list dr --from prod')
     .argument(...environment)
     .option(...from)
     .option(...json)
-    .action(async (name, options) => (await import('../snapshot/snapshot')).list(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/snapshot/snapshot')).list(name, options));
   command(
     snapshot,
     'verify',
@@ -107,7 +107,9 @@ function addSnapshotCommands(program: Command): void {
     .argument(...name)
     .option(...from)
     .option(...json)
-    .action(async (name, snapshot, options) => (await import('../snapshot/snapshot')).verify(name, snapshot, options));
+    .action(async (name, snapshot, options) =>
+      (await import('../../toolkit/operate/snapshot/snapshot')).verify(name, snapshot, options),
+    );
   command(
     snapshot,
     'restore',
@@ -123,7 +125,9 @@ function addSnapshotCommands(program: Command): void {
       'secret to read after the restore, such as shop/data/canary. The read uses VAULT_TOKEN_RESTORED if it is set',
       values.secretPath,
     )
-    .action(async (name, snapshot, options) => (await import('../snapshot/snapshot')).restore(name, snapshot, options));
+    .action(async (name, snapshot, options) =>
+      (await import('../../toolkit/operate/snapshot/snapshot')).restore(name, snapshot, options),
+    );
 }
 
 function addRecoveryCommands(program: Command): void {
@@ -140,7 +144,7 @@ function addRecoveryCommands(program: Command): void {
     .option('--ciphertext', 'print the encrypted share, for gpg --decrypt')
     .option('--share-from-stdin', 'check a share that gpg has decrypted')
     .option('--new', 'use the new share, while recovery rotate is in progress')
-    .action(async (name, options) => (await import('../recovery/verify')).verify(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/recovery/verify')).verify(name, options));
   command(
     recovery,
     'rotate',
@@ -153,7 +157,7 @@ function addRecoveryCommands(program: Command): void {
     .option('--holder <name>', 'with --share: log in to Vault with the IAM role of this holder', values.holder)
     .option('--start-over', 'cancel a rotation that nobody continues')
     .option('--yes', 'do not ask for confirmation. Compare the fingerprints of the holders first')
-    .action(async (name, options) => (await import('../recovery/rotate')).rotate(name, options));
+    .action(async (name, options) => (await import('../../toolkit/operate/recovery/rotate')).rotate(name, options));
 }
 
 function addRootCommands(program: Command): void {
@@ -168,8 +172,10 @@ function addRootCommands(program: Command): void {
     .argument('[command...]', 'command to run, after --. It is required without --share')
     .option('--share <nonce>', 'give a share to the attempt with this nonce, which someone else started', values.nonce)
     .option('--holder <name>', 'with --share: log in to Vault with the IAM role of this holder', values.holder)
-    .action(async (name, command, options) => (await import('../root/root')).generate(name, command, options));
+    .action(async (name, command, options) =>
+      (await import('../../toolkit/operate/root/root')).generate(name, command, options),
+    );
   command(root, 'cancel', 'cancel an attempt to generate a root token', 'root cancel dev')
     .argument(...environment)
-    .action(async (name) => (await import('../root/root')).cancel(name));
+    .action(async (name) => (await import('../../toolkit/operate/root/root')).cancel(name));
 }

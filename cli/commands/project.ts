@@ -31,7 +31,7 @@ export function addNewCommand(program: Command): void {
     .option('--recovery-region <region>', 'region for copies of the unseal key and of snapshots (default: none)')
     .option('--alerts <channel>', 'Slack channel for alerts, or none (default: platform-alerts)')
     .option('--tenant <name>', 'name of the first tenant (default: demo)')
-    .action(async (folder, options) => (await import('../new/new')).createProject(folder, options));
+    .action(async (folder, options) => (await import('../../toolkit/project/new/new')).createProject(folder, options));
 }
 
 export function addTenantCommands(program: Command): void {
@@ -49,7 +49,9 @@ export function addTenantCommands(program: Command): void {
     )
     .option('--database [kind]', 'let Vault create its database users: postgres (the default) or mysql')
     .option('--database-host <host>', 'host of that database, if the tenant gets one environment (default: an example)')
-    .action(async (name, options) => (await import('../tenant-new/tenant-new')).createTenant(name, options));
+    .action(async (name, options) =>
+      (await import('../../toolkit/project/tenant-new/tenant-new')).createTenant(name, options),
+    );
 }
 
 export function addImportCommand(program: Command): void {
@@ -64,7 +66,9 @@ export function addImportCommand(program: Command): void {
     .argument('<mount...>', 'paths of secrets engines, and of auth methods with auth/ in front')
     .option('--env <name>', 'environment of that Vault (default: the only one)')
     .option('--no-secrets', 'declare no KV secrets, for mounts where applications create their own')
-    .action(async (name, mounts, options) => (await import('../import/import')).importTenant(name, mounts, options));
+    .action(async (name, mounts, options) =>
+      (await import('../../toolkit/project/import/import')).importTenant(name, mounts, options),
+    );
 }
 
 export function addProviderCommands(program: Command): void {
@@ -83,7 +87,7 @@ export function addProviderCommands(program: Command): void {
       '--mirror <source>',
       'folder or https URL of a mirror (default: STRONGROOM_PROVIDER_MIRROR, else the registry)',
     )
-    .action(async (options) => (await import('../providers-lock')).lockProviders(options));
+    .action(async (options) => (await import('../../toolkit/project/providers-lock')).lockProviders(options));
 }
 
 export function addUpdateCommand(program: Command): void {
@@ -96,5 +100,5 @@ export function addUpdateCommand(program: Command): void {
     .summary('take another version of Strongroom')
     .argument('<source>', 'the new version: a tarball from npm pack, the folder of a clone, or a Git URL')
     .option('--keep', 'keep the new version even if its check fails')
-    .action(async (source, options) => (await import('../update')).update(source, options));
+    .action(async (source, options) => (await import('../../toolkit/project/update/update')).update(source, options));
 }

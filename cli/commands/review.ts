@@ -17,7 +17,7 @@ export function addReviewCommands(program: Command): void {
     .option('--env <name>', 'report only this environment, with its details')
     .option('--details', 'show every stack, warning and waiver')
     .option(...json)
-    .action(async (options) => (await import('../synth/synth')).synth(options));
+    .action(async (options) => (await import('../../toolkit/review/synth/synth')).synth(options));
 
   command(
     program,
@@ -32,7 +32,7 @@ export function addReviewCommands(program: Command): void {
       'with --write: accept a refused change, after you have done its steps. The refusal names the path',
     )
     .option(...json)
-    .action(async (options) => (await import('../check/check')).check(options));
+    .action(async (options) => (await import('../../toolkit/review/check/check')).check(options));
 
   command(
     program,
@@ -54,7 +54,7 @@ export function addReviewCommands(program: Command): void {
     .option('--comment', 'print Markdown for a comment on a pull request')
     .option('--save', 'save the plans of this commit, for apply --saved')
     .option(...json)
-    .action(async (names, options) => (await import('../plan/plan')).plan(names, options));
+    .action(async (names, options) => (await import('../../toolkit/review/plan/plan')).plan(names, options));
 
   command(program, 'access', 'show who may do what inside Vault, and who can escalate privileges', 'access --env prod')
     .summary('show who may do what inside Vault')
@@ -75,7 +75,9 @@ export function addReviewCommands(program: Command): void {
     .option('--base <branch>', 'with --html: show the differences from a branch or commit')
     .option(...json)
     .action(async (options) =>
-      options.live ? (await import('../live/access')).liveAccess(options) : (await import('../access')).access(options),
+      options.live
+        ? (await import('../../toolkit/review/live/access')).liveAccess(options)
+        : (await import('../../toolkit/review/access/access')).access(options),
     );
 
   command(
@@ -93,7 +95,7 @@ export function addReviewCommands(program: Command): void {
       '--since <branch>',
       'scan only the images that were added since a branch or commit. The other scans stay complete',
     )
-    .action(async (names, options) => (await import('../scan/scan')).scan(names, options));
+    .action(async (names, options) => (await import('../../toolkit/review/scan/scan')).scan(names, options));
 
   addAclCommands(program);
 
@@ -126,7 +128,7 @@ function addAclCommands(program: Command): void {
     )
     .option('--identity <template=value...>', 'values of the client for templates, such as identity.entity.name=ana')
     .option(...json)
-    .action(async (options) => (await import('../acl/can')).can(options));
+    .action(async (options) => (await import('../../toolkit/review/acl/can')).can(options));
   // Commander would keep the last value, and answer another question than the first one.
   for (const name of ['path', 'op', 'data', 'wrap-ttl']) {
     let count = 0;
@@ -140,7 +142,7 @@ function addAclCommands(program: Command): void {
     'decide',
     'read requests from standard input, one JSON object per line, and write a decision or an error for each. A request has policies, path and op, and can have data, wrap_ttl_s and identity',
     `acl decide <<< '{"policies": ["path \\"a\\" { capabilities = [\\"read\\"] }"], "path": "a", "op": "read"}'`,
-  ).action(async () => (await import('../acl/decide')).decide(process.stdin, process.stdout));
+  ).action(async () => (await import('../../toolkit/review/acl/decide')).decide(process.stdin, process.stdout));
   command(
     acl,
     'lint',
@@ -150,17 +152,17 @@ function addAclCommands(program: Command): void {
     .argument('<file...>', 'files with policies in HCL or JSON, or folders of them')
     .option('--together', 'treat the files as the policies of one token')
     .option(...json)
-    .action(async (files, options) => (await import('../acl/lint')).lintFiles(files, options));
+    .action(async (files, options) => (await import('../../toolkit/review/acl/lint')).lintFiles(files, options));
 }
 
 function addListCommands(program: Command): void {
   const list = program.command('list').description('list images, charts, objects, connections and environments');
   command(list, 'images', 'list the container images that an environment deploys', 'list images prod')
     .argument(...environment)
-    .action(async (name) => (await import('../list')).images(name));
+    .action(async (name) => (await import('../../toolkit/review/list')).images(name));
   command(list, 'objects', 'print the Kubernetes objects of the tenants as JSON, for kubectl apply', 'list objects dr')
     .argument(...environment)
-    .action(async (name) => (await import('../list')).objects(name));
+    .action(async (name) => (await import('../../toolkit/review/list')).objects(name));
   command(
     list,
     'charts',
@@ -168,7 +170,7 @@ function addListCommands(program: Command): void {
     'list charts prod',
   )
     .argument(...environment)
-    .action(async (name) => (await import('../list')).charts(name));
+    .action(async (name) => (await import('../../toolkit/review/list')).charts(name));
   command(
     list,
     'connections',
@@ -176,7 +178,7 @@ function addListCommands(program: Command): void {
     'list connections prod',
   )
     .argument(...environment)
-    .action(async (name) => (await import('../list')).connections(name));
+    .action(async (name) => (await import('../../toolkit/review/list')).connections(name));
   command(
     list,
     'environments',
@@ -184,5 +186,5 @@ function addListCommands(program: Command): void {
     'list environments --json',
   )
     .option(...json)
-    .action(async (options) => (await import('../list')).environments(options));
+    .action(async (options) => (await import('../../toolkit/review/list')).environments(options));
 }

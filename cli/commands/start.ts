@@ -83,5 +83,7 @@ function addEnvironmentCommands(program: Command): void {
       values.existingFile,
     )
     .option('--yes', 'do not ask for confirmation if another environment has the same account or holders')
-    .action(async (name, options) => (await import('../env-new')).createEnvironment(name, options));
+    .action(async (name, options) =>
+      (await import('../../toolkit/project/env-new/env-new')).createEnvironment(name, options),
+    );
 }

@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { Child } from '../../cli/clients/process';
-import type { Tool } from '../../cli/toolchain/tool';
+import { Child } from '../../toolkit/clients/process';
+import type { Tool } from '../../toolkit/toolchain/tool';
 import { ask, type DatabaseServerOptions, type DatabaseUser, serverFolder, unprivileged } from './server';
 
 /**

@@ -1,8 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Child } from '../../cli/clients/process';
-import type { Tool } from '../../cli/toolchain/tool';
+import { Child } from '../../toolkit/clients/process';
+import type { Tool } from '../../toolkit/toolchain/tool';
 import { ask, type DatabaseServerOptions, type DatabaseUser, serverFolder } from './server';
 
 /** Name of the administrator, and of the file with the password. */

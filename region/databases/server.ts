@@ -3,8 +3,8 @@ import { chownSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { output } from '../../cli/toolchain/tool';
 import { UserError } from '../../constructs/user-error';
+import { output } from '../../toolkit/toolchain/tool';
 import type { KeyPair } from '../authority';
 
 export interface DatabaseServerOptions {

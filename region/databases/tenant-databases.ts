@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Tool } from '../../cli/toolchain/tool';
 import { UserError } from '../../constructs/user-error';
 import { inProject } from '../../synth/load-project';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Block, blocks } from '../../synth/terraform-json';
+import type { Tool } from '../../toolkit/toolchain/tool';
 import { Postgres } from './postgres';
 import { Redis } from './redis';
 import type { DatabaseServerOptions, DatabaseUser } from './server';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { finish } from '../../cli/toolchain/tool';
+import { finish } from '../../toolkit/toolchain/tool';
 import type { Recipe } from './images';
 
 const architectures: Partial<Record<NodeJS.Architecture, string>> = { x64: 'amd64' };

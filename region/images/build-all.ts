@@ -1,9 +1,9 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { counted, table } from '../../cli/output';
 import { Steps } from '../../cli/progress';
-import { cacheFolder } from '../../cli/toolchain/cache';
 import { UserError } from '../../constructs/user-error';
+import { counted, table } from '../../toolkit/text';
+import { cacheFolder } from '../../toolkit/toolchain/cache';
 import { downloads } from '../programs';
 import { type BuiltImage, buildImage } from './build';
 import { csiImages } from './csi-images';

@@ -13,8 +13,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { output, type Progress } from '../../cli/toolchain/tool';
 import { UserError } from '../../constructs/user-error';
+import { output, type Progress } from '../../toolkit/toolchain/tool';
 import { installPackages, resolvePackages } from '../debian-packages';
 import { writeArchive } from './archive';
 import type { Recipe } from './images';

@@ -1,6 +1,6 @@
-import type { MissingTool, Progress, Tool } from '../../cli/toolchain/tool';
 import { charts, images as deployed } from '../../config/versions';
 import { type Image, imageName } from '../../constructs/platform/image';
+import type { MissingTool, Progress, Tool } from '../../toolkit/toolchain/tool';
 import { type ClusterProgram, findClusterProgram } from '../cluster-programs';
 import { findKubernetes, findVault } from '../tools';
 

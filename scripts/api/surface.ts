@@ -8,13 +8,13 @@ import { Shapes } from './shapes';
 
 /** Files that print JSON, of the commands that need a server. Tests run the other commands, and compare what they print. */
 const jsonPrinters: Readonly<Record<string, string>> = {
-  bootstrap: 'cli/bootstrap/bootstrap.ts',
-  'ci summary': 'cli/ci/report.ts',
-  'doctor, preflight and verify': 'cli/doctor/doctor.ts',
-  init: 'cli/init/init.ts',
-  plan: 'cli/plan/plan.ts',
-  'seed, rotate and rotation': 'cli/secrets.ts',
-  snapshot: 'cli/snapshot/snapshot.ts',
+  bootstrap: 'toolkit/deploy/bootstrap/bootstrap.ts',
+  'ci summary': 'toolkit/deploy/ci/report.ts',
+  'doctor, preflight and verify': 'toolkit/operate/doctor/doctor.ts',
+  init: 'toolkit/deploy/init/init.ts',
+  plan: 'toolkit/review/plan/plan.ts',
+  'seed, rotate and rotation': 'toolkit/operate/secrets/secrets.ts',
+  snapshot: 'toolkit/operate/snapshot/snapshot.ts',
 };
 
 /** Files of each import path beside `strongroom/constructs/*`. */

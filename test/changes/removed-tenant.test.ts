@@ -1,10 +1,10 @@
 // Follows the steps of the refusal of a removed tenant, with Vault, Terraform and PostgreSQL.
 import { spawnSync } from 'node:child_process';
 import { emulatedAccount } from '../../bench/emulated-account';
-import { config, Folder, smallProject } from '../cli/check/small-project';
 import { fakeTerraform } from '../cli/fake-terraform';
 import { runProgram } from '../cli/run-program';
 import { testUnless } from '../conditions';
+import { config, Folder, smallProject } from '../toolkit/review/check/small-project';
 import { Lab } from './lab/lab';
 
 const tenant = (host: string, ca: string) => `

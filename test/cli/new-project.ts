@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, statSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createProject } from '../../cli/new/new';
 import { libraryRoot } from '../../config/library';
+import { createProject } from '../../toolkit/project/new/new';
 
 export const emptyFolder = () => realpathSync(mkdtempSync(join(tmpdir(), 'strongroom-new-')));
 

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { VaultClient } from '../../cli/clients/vault';
+import { VaultClient } from '../../toolkit/clients/vault';
 
 export interface Request {
   /** Method and path, as in `GET kgc/metadata/a`. */

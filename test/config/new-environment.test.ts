@@ -1,10 +1,10 @@
-import { inputsFrom, projectAnswers } from '../../cli/new/answers';
 import type { Environment } from '../../config/environment';
 import { newEnvironment } from '../../config/new-environment';
 import { generalGroupsOf } from '../../config/node-groups';
 import { readProject } from '../../config/project';
 import { dr } from '../../environments/dr';
 import { prod } from '../../environments/prod';
+import { inputsFrom, projectAnswers } from '../../toolkit/project/new/answers';
 import { example, loadEnvironments } from '../example/project';
 
 const answers = {

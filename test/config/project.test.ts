@@ -1,7 +1,7 @@
 import { checkStacks } from '../../checks/guardrails/check';
-import { chartsOf, imagesOf } from '../../cli/list';
 import { versionsOf } from '../../config/versions-of';
 import { synthesize } from '../../synth/synthesize';
+import { chartsOf, imagesOf } from '../../toolkit/review/list';
 import { restoreAfterEach } from '../conditions';
 import { organization, smallProject, trial } from '../small-project';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { VaultClient } from '../../cli/clients/vault';
 import { vaultAddressVariable } from '../../stacks/names';
+import type { VaultClient } from '../../toolkit/clients/vault';
 import { policiesByHand } from '../e2e/stack-by-hand';
 import type { Drill, Observed } from './drill';
 import { DrilledStack } from './drilled-stack';

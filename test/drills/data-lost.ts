@@ -1,4 +1,4 @@
-import { healthAfterRestart } from '../../cli/roll/rolling-restart';
+import { healthAfterRestart } from '../../toolkit/operate/roll/rolling-restart';
 import { type Drill, repeated } from './drill';
 import { describeLoad, underLoad } from './traffic';
 import { until } from './until';

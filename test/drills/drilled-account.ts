@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { CreateAliasCommand, CreateKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { CreateBucketCommand, PutBucketVersioningCommand, S3Client } from '@aws-sdk/client-s3';
-import { awsAccess } from '../../cli/clients/aws';
 import type { Environment } from '../../config/environment';
 import { findMoto } from '../../region/tools';
 import { stateBucket, stateKeyAlias } from '../../stacks/names';
+import { awsAccess } from '../../toolkit/clients/aws';
 import { type Say, Skip } from '../e2e/results';
 import { Moto, useAws } from '../servers/moto';
 import type { World } from './world';

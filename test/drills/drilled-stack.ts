@@ -1,11 +1,11 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ExistingResource } from '../../cli/bootstrap/existing-resources';
-import { Child } from '../../cli/clients/process';
-import { Terraform } from '../../cli/clients/terraform';
-import { findTerraform } from '../../cli/toolchain/terraform-tool';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { terraformCommand } from '../../synth/terraform-program';
+import { Child } from '../../toolkit/clients/process';
+import { Terraform } from '../../toolkit/clients/terraform';
+import type { ExistingResource } from '../../toolkit/deploy/bootstrap/existing-resources';
+import { findTerraform } from '../../toolkit/toolchain/terraform-tool';
 import { missingFor } from '../e2e/missing';
 import { Skip } from '../e2e/results';
 import type { World } from './world';

@@ -1,5 +1,5 @@
-import { VaultClient } from '../../cli/clients/vault';
-import { RootGeneration } from '../../cli/root/root-token';
+import { VaultClient } from '../../toolkit/clients/vault';
+import { RootGeneration } from '../../toolkit/operate/root/root-token';
 import { kvByHand, policiesByHand } from '../e2e/stack-by-hand';
 import type { VaultNode } from '../servers/vault-nodes';
 import { withoutLogin } from '../servers/without-login';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { VaultClient } from '../../cli/clients/vault';
+import type { VaultClient } from '../../toolkit/clients/vault';
 import { type Drill, repeated } from './drill';
 import { OpenConnections } from './open-connections';
 import { describeLoad, firstAnswer, firstWrite, read, underLoad, write } from './traffic';

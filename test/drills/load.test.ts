@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { VaultClient } from '../../cli/clients/vault';
+import { VaultClient } from '../../toolkit/clients/vault';
 import { Load } from '../e2e/load';
 
 let value = 0;

@@ -1,6 +1,6 @@
 import { Agent, request } from 'node:https';
 import { json } from 'node:stream/consumers';
-import type { Answer } from '../../cli/clients/vault';
+import type { Answer } from '../../toolkit/clients/vault';
 
 /**
  * Connections to one node that are open already, so that what is asked while the node is frozen waits inside of it and is the first

@@ -10,10 +10,10 @@ import {
   ReplicateKeyCommand,
 } from '@aws-sdk/client-kms';
 import { CopyObjectCommand, CreateBucketCommand, ListObjectsV2Command } from '@aws-sdk/client-s3';
-import { openSnapshot } from '../../cli/snapshot/archive';
-import { checkSealKey } from '../../cli/snapshot/restore';
-import { SnapshotStore } from '../../cli/snapshot/store';
 import { unsealKeyAlias } from '../../stacks/names';
+import { openSnapshot } from '../../toolkit/operate/snapshot/archive';
+import { checkSealKey } from '../../toolkit/operate/snapshot/restore';
+import { SnapshotStore } from '../../toolkit/operate/snapshot/store';
 import type { Say } from '../e2e/results';
 import { policiesByHand } from '../e2e/stack-by-hand';
 import { contentsOf, fillVault, overwrite, refuseDifferences } from '../e2e/vault-contents';

@@ -1,5 +1,5 @@
 import { deepEqual } from 'node:assert/strict';
-import type { VaultClient } from '../../cli/clients/vault';
+import type { VaultClient } from '../../toolkit/clients/vault';
 import type { Region } from './region';
 
 interface Regional {

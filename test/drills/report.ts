@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { table } from '../../cli/output';
+import { table } from '../../toolkit/text';
 import { claimed, type Drill, type Figure, inSeconds, median } from './drill';
 
 /** Result of a drill. */

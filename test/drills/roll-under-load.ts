@@ -1,5 +1,5 @@
-import { rollingRestart } from '../../cli/roll/rolling-restart';
-import { openSnapshot } from '../../cli/snapshot/archive';
+import { rollingRestart } from '../../toolkit/operate/roll/rolling-restart';
+import { openSnapshot } from '../../toolkit/operate/snapshot/archive';
 import type { Say } from '../e2e/results';
 import { type Drill, repeated } from './drill';
 import { describeLoad, underLoad } from './traffic';

@@ -1,4 +1,4 @@
-import { lookUpAccessor, lookUpSelf } from '../../cli/root/root-token';
+import { lookUpAccessor, lookUpSelf } from '../../toolkit/operate/root/root-token';
 import type { World } from './world';
 
 /** Accessors of all root tokens but that of the drills. */

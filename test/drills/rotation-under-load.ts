@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import type { VaultClient } from '../../cli/clients/vault';
+import type { VaultClient } from '../../toolkit/clients/vault';
 import type { Drill, Observed } from './drill';
 import { type DrilledDatabase, ENGINE, withDatabase } from './drilled-database';
 import { until } from './until';

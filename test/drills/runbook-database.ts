@@ -1,4 +1,4 @@
-import type { VaultClient } from '../../cli/clients/vault';
+import type { VaultClient } from '../../toolkit/clients/vault';
 import type { Drill, Observed } from './drill';
 import { withTokens } from './persona-token';
 import { Runbook } from './runbook';

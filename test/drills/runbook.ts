@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { output } from '../../cli/toolchain/tool';
 import { findVault } from '../../region/tools';
+import { output } from '../../toolkit/toolchain/tool';
 import { Skip } from '../e2e/results';
 import { NOT_RUN, type RunbookText, readRunbook, type Section } from './runbook-text';
 

@@ -1,7 +1,7 @@
-import { state } from '../../cli/doctor/checks/account';
-import { runCheck } from '../../cli/doctor/doctor';
 import type { Environment } from '../../config/environment';
 import { environmentNamed } from '../../synth/synthesize';
+import { state } from '../../toolkit/operate/doctor/checks/account';
+import { runCheck } from '../../toolkit/operate/doctor/doctor';
 import type { Say } from '../e2e/results';
 import { sampleOf } from '../sample';
 import { awsVariables } from '../servers/moto';

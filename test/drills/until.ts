@@ -1,4 +1,4 @@
-import { poll } from '../../cli/poll';
+import { poll } from '../../toolkit/poll';
 
 /** @throws Error with the last sentence, where `ask` still answers one when time is up; a request that fails is one too. */
 export async function until<T extends object>(

@@ -1,11 +1,11 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Terraform } from '../../cli/clients/terraform';
-import type { VaultClient } from '../../cli/clients/vault';
-import type { MissingTool, Tool } from '../../cli/toolchain/tool';
 import type { Eks } from '../../region/eks';
 import { environmentNamed, synthesize } from '../../synth/synthesize';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import { Terraform } from '../../toolkit/clients/terraform';
+import type { VaultClient } from '../../toolkit/clients/vault';
+import type { MissingTool, Tool } from '../../toolkit/toolchain/tool';
 import { Authority } from '../servers/authority';
 import { awsVariables, type Moto, s3ControlVariables } from '../servers/moto';
 import { type AuditDevice, auditDevices } from '../servers/vault-config';

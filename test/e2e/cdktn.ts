@@ -3,11 +3,11 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { Child } from '../../cli/clients/process';
 import { dependencies, devDependencies } from '../../package.json';
 import { runProgram } from '../../synth/run-program';
 import { synthesize } from '../../synth/synthesize';
 import { type Block, leaves } from '../../synth/terraform-json';
+import { Child } from '../../toolkit/clients/process';
 import { type Say, Skip } from './results';
 
 const clone = join(__dirname, '../..');

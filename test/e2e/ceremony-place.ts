@@ -1,8 +1,8 @@
 import { CreateKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { CreateSecretCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
-import type { VaultClient } from '../../cli/clients/vault';
-import type { Tool } from '../../cli/toolchain/tool';
 import { recoveryShareName } from '../../stacks/names';
+import type { VaultClient } from '../../toolkit/clients/vault';
+import type { Tool } from '../../toolkit/toolchain/tool';
 import { awsVariables } from '../servers/moto';
 import { type RaftVault, startRaftVault } from '../servers/raft-vault';
 import { withoutLogin } from '../servers/without-login';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { Child } from '../../cli/clients/process';
+import { Child } from '../../toolkit/clients/process';
 
 /** Comment on the pull request of the change. */
 const example = join(__dirname, 'reviewed-change.md');

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { GetObjectCommand, S3Client } from '@aws-sdk/client-s3';
-import { awsAccess } from '../../cli/clients/aws';
-import { Child } from '../../cli/clients/process';
 import { stateBucket, stateKey } from '../../stacks/names';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import { awsAccess } from '../../toolkit/clients/aws';
+import { Child } from '../../toolkit/clients/process';
 import { awsVariables, Moto } from '../servers/moto';
 import type { AccountRun } from './account-run';
 

@@ -1,5 +1,5 @@
 import { generateKey } from 'openpgp';
-import { checkKey, type Holder } from '../../cli/init/holder-keys';
+import { checkKey, type Holder } from '../../toolkit/deploy/init/holder-keys';
 
 /** A holder with a throw-away key. */
 export interface KeyPair {

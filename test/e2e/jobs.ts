@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
-import { Child } from '../../cli/clients/process';
-import type { Review } from '../../cli/plan/review';
 import type { Say } from '../../cli/progress';
 import { organization } from '../../environments/organization';
+import { Child } from '../../toolkit/clients/process';
+import type { Review } from '../../toolkit/review/plan/review';
 import { workflows } from '../workflows/workflow';
 import type { Github } from './github';
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheFolder } from '../../cli/toolchain/cache';
-import { output } from '../../cli/toolchain/tool';
+import { cacheFolder } from '../../toolkit/toolchain/cache';
+import { output } from '../../toolkit/toolchain/tool';
 
 /** Mounts, network links, firewall rules, and files of container runtimes of the machine. */
 export async function machine(): Promise<string> {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { VaultClient } from '../../cli/clients/vault';
+import type { VaultClient } from '../../toolkit/clients/vault';
 
 /** What came of a load. */
 export interface LoadReport {

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { Terraform } from '../../cli/clients/terraform';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
+import { Terraform } from '../../toolkit/clients/terraform';
 
 const installed = new Map<string, Promise<boolean>>();
 

@@ -1,5 +1,5 @@
 import { decrypt, readMessage, readPrivateKey } from 'openpgp';
-import type { ShareStore } from '../../cli/init/share-store';
+import type { ShareStore } from '../../toolkit/deploy/init/share-store';
 
 /** What a holder reads by its private key. */
 export async function openShare(

@@ -1,4 +1,4 @@
-import type { ResourceChange } from '../../cli/clients/terraform';
+import type { ResourceChange } from '../../toolkit/clients/terraform';
 import { differences } from './plan-gaps';
 
 function plan(type: string, change: Partial<ResourceChange['change']>) {

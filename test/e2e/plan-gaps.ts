@@ -1,4 +1,4 @@
-import type { Plan, ResourceChange } from '../../cli/clients/terraform';
+import type { Plan, ResourceChange } from '../../toolkit/clients/terraform';
 
 /** A difference that a second plan shows although nothing changed, because the emulator answers otherwise than AWS. */
 interface Gap {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import type { ListrTask } from 'listr2';
-import { type RaftNode, rollingRestart } from '../../cli/roll/rolling-restart';
+import { type RaftNode, rollingRestart } from '../../toolkit/operate/roll/rolling-restart';
 import type { VaultNode, VaultNodes } from '../servers/vault-nodes';
 import type { AccountRun } from './account-run';
 import { Load, type LoadReport } from './load';

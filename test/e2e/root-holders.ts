@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { untilActive } from '../../cli/init/ceremony';
+import { untilActive } from '../../toolkit/deploy/init/ceremony';
 import type { CeremonyDrills } from './ceremony';
 import { CeremonyPlace } from './ceremony-place';
 import type { Results } from './results';

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import type { Method, VaultClient } from '../../cli/clients/vault';
-import { askedFields, type DeclaredSecret, type Outcome, type Values } from '../../cli/secrets';
 import type { KvFields } from '../../constructs/vault/engines/kv-field';
+import type { Method, VaultClient } from '../../toolkit/clients/vault';
+import { askedFields, type DeclaredSecret, type Outcome, type Values } from '../../toolkit/operate/secrets/secrets';
 
 /** What a person would give. */
 export function answersTo(fields: KvFields): Values {

@@ -1,8 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ListrTask } from 'listr2';
-import type { Method, VaultClient } from '../../cli/clients/vault';
-import { rotateOverdue } from '../../cli/rotate';
-import { readAges } from '../../cli/rotation';
+import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import type { Method, VaultClient } from '../../toolkit/clients/vault';
+import { findWaiting, seedWaiting } from '../../toolkit/deploy/seed/seed';
+import { seedableSecret } from '../../toolkit/deploy/seed/seedables';
+import { rotateOverdue } from '../../toolkit/operate/secrets/rotate';
+import { readAges } from '../../toolkit/operate/secrets/rotation';
 import {
   askedFields,
   type DeclaredSecret,
@@ -11,10 +14,7 @@ import {
   type SecretStatus,
   type Values,
   writeVersion,
-} from '../../cli/secrets';
-import { findWaiting, seedWaiting } from '../../cli/seed/seed';
-import { seedableSecret } from '../../cli/seed/seedables';
-import type { SynthesizedStack } from '../../synth/synthesized-stack';
+} from '../../toolkit/operate/secrets/secrets';
 import type { Results } from './results';
 import { answersTo, checkValues, refused, same, secretsAmong, states } from './secret-checks';
 import { kvByHand, policiesByHand } from './stack-by-hand';

@@ -1,5 +1,5 @@
-import type { VaultClient } from '../../cli/clients/vault';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import type { VaultClient } from '../../toolkit/clients/vault';
 
 /**
  * Writes the KV engines of `stack` and the metadata of their secrets as Terraform would, where this machine has no provider for it.

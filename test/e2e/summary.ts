@@ -1,5 +1,5 @@
-import { table } from '../../cli/output';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import { table } from '../../toolkit/text';
 import type { VaultRun } from './vault-run';
 
 /** Prints what ran, and what was applied for real. @param versions Names of programs with their versions. */

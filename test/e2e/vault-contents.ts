@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { type VaultClient, VaultRefusal } from '../../cli/clients/vault';
+import { type VaultClient, VaultRefusal } from '../../toolkit/clients/vault';
 
 /** What a restored Vault must hold again: what its endpoints answered, by path. */
 export type Contents = ReadonlyMap<string, unknown>;

@@ -1,6 +1,6 @@
-import type { VaultClient } from '../../cli/clients/vault';
 import type { Environment } from '../../config/environment';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import type { VaultClient } from '../../toolkit/clients/vault';
 import type { AuditDevice } from '../servers/vault-config';
 import { Skip } from './results';
 import { type Asked, VaultSession } from './vault-session';

@@ -1,4 +1,4 @@
-import type { Answer, CallOptions, Method, VaultClient } from '../../cli/clients/vault';
+import type { Answer, CallOptions, Method, VaultClient } from '../../toolkit/clients/vault';
 
 type Options = Omit<CallOptions, 'token'>;
 

@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Entry } from '../../scripts/api/entry';
-import { sealKey } from '../cli/snapshot/sample-archive';
 import { metadata, vaultStub } from '../cli/vault-stub';
 import { snapshotStoreStub } from '../servers/aws-stub';
 import { awsVariables } from '../servers/moto';
+import { sealKey } from '../toolkit/operate/snapshot/sample-archive';
 import { listPath } from './lists';
 
 const policies = {

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Child } from '../../cli/clients/process';
-import type { MissingTool, Tool } from '../../cli/toolchain/tool';
 import type { KubernetesAddress } from '../../region/eks';
 import { kubeconfig } from '../../region/kubeconfig';
 import { findEtcd, findKubernetes } from '../../region/tools';
+import { Child } from '../../toolkit/clients/process';
+import type { MissingTool, Tool } from '../../toolkit/toolchain/tool';
 import { Skip } from '../e2e/results';
 import { KubernetesClient } from './kubernetes-client';
 import { freePort } from './port';

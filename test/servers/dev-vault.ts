@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { VaultClient } from '../../cli/clients/vault';
+import { VaultClient } from '../../toolkit/clients/vault';
 import { freePort } from './port';
 import { spawnVault } from './vault-process';
 

@@ -1,6 +1,6 @@
-import type { Child } from '../../cli/clients/process';
-import type { Tool } from '../../cli/toolchain/tool';
 import { startMoto } from '../../region/moto';
+import type { Child } from '../../toolkit/clients/process';
+import type { Tool } from '../../toolkit/toolchain/tool';
 import { freePort } from './port';
 
 /** An emulated AWS account. moto keeps it in memory. */

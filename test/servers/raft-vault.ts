@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { VaultClient } from '../../cli/clients/vault';
+import { VaultClient } from '../../toolkit/clients/vault';
 import { freePort } from './port';
 import { spawnVault, type VaultProcessProps } from './vault-process';
 

@@ -1,11 +1,11 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readAutopilot } from '../../cli/clients/autopilot';
-import type { Child } from '../../cli/clients/process';
-import { VaultClient } from '../../cli/clients/vault';
-import { poll } from '../../cli/poll';
-import type { RaftNode } from '../../cli/roll/rolling-restart';
-import type { Tool } from '../../cli/toolchain/tool';
+import { readAutopilot } from '../../toolkit/clients/autopilot';
+import type { Child } from '../../toolkit/clients/process';
+import { VaultClient } from '../../toolkit/clients/vault';
+import type { RaftNode } from '../../toolkit/operate/roll/rolling-restart';
+import { poll } from '../../toolkit/poll';
+import type { Tool } from '../../toolkit/toolchain/tool';
 import { awsVariables } from './moto';
 import { freePort } from './port';
 import { localConfig, type Place, type VaultRelease } from './vault-config';

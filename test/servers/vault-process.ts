@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { Child } from '../../cli/clients/process';
-import type { Tool } from '../../cli/toolchain/tool';
+import { Child } from '../../toolkit/clients/process';
+import type { Tool } from '../../toolkit/toolchain/tool';
 
 export interface VaultProcessProps {
   /** Its home and working directory. Relative paths of audit devices begin here. */

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { VaultClient } from '../../cli/clients/vault';
-import { poll } from '../../cli/poll';
+import type { VaultClient } from '../../toolkit/clients/vault';
+import { poll } from '../../toolkit/poll';
 
 /** A Vault process that can reload its configuration. */
 export interface Reloadable {

@@ -1,11 +1,11 @@
 import { recordOf } from '../../checks/changes/record';
 import { refusalsSince } from '../../checks/changes/refusals';
 import { checkStacks } from '../../checks/guardrails/check';
-import { whatIsKept } from '../../cli/destroy/kept';
-import { hasOtherInputs } from '../../cli/plan/stack-digest';
 import type { EnvironmentInput } from '../../config/environment';
 import { unsealKeyId } from '../../stacks/names';
 import { synthesize } from '../../synth/synthesize';
+import { whatIsKept } from '../../toolkit/deploy/destroy/kept';
+import { hasOtherInputs } from '../../toolkit/review/plan/stack-digest';
 import { adopted, existing, synthesizeAdopted } from '../existing-parts';
 import { smallProject, trial } from '../small-project';
 

@@ -1,6 +1,5 @@
 // One environment with many optional settings, beside one without them.
 import type { Construct } from 'constructs';
-import { imagesOf } from '../../cli/list';
 import type { EnvironmentInput } from '../../config/environment';
 import { imageRepositories } from '../../config/versions';
 import { Duration } from '../../constructs/vault/duration';
@@ -12,6 +11,7 @@ import { checkExcludedNamespaces } from '../../stacks/excluded-namespaces';
 import { serverConnections } from '../../stacks/vault-connections';
 import type { Synthesis } from '../../synth/synthesize-app';
 import { leaves } from '../../synth/terraform-json';
+import { imagesOf } from '../../toolkit/review/list';
 import { parseEnvironment } from '../example/project';
 import { smallEnvironment, synthesizeShop } from './small-project';
 

@@ -3,11 +3,11 @@ import { checkStacks } from '../../checks/guardrails/check';
 import { notChecked } from '../../checks/guardrails/not-checked';
 import { settings } from '../../checks/guardrails/rules/helm-values';
 import { objectsOf, printsItsValues } from '../../checks/owners/kubernetes-objects';
-import { chartsOf } from '../../cli/list';
 import type { EnvironmentInput } from '../../config/environment';
 import { customResources } from '../../synth/custom-resources';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { blocks, leaves } from '../../synth/terraform-json';
+import { chartsOf } from '../../toolkit/review/list';
 import { allControllers, guest, synthesizeOnly } from '../existing-platform';
 
 const everything = {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { stacksAt } from '../../synth/base-branch';
-import { config, Folder } from '../cli/check/small-project';
+import { config, Folder } from '../toolkit/review/check/small-project';
 
 /** Stands in for a program. Its one stack shows which library it has loaded, and its variables. */
 const program = `

@@ -1,11 +1,11 @@
 import { loadAll } from 'js-yaml';
-import { filesAt, textAt } from '../../cli/generated/stale-files';
 import type { KubernetesObject } from '../../constructs/platform/custom-resources';
 import { Acl } from '../../constructs/vault/acl/acl';
 import { parse } from '../../constructs/vault/acl/parse';
 import { customResources } from '../../synth/custom-resources';
 import { manifestsOf } from '../../synth/manifests';
 import type { Block } from '../../synth/terraform-json';
+import { filesAt, textAt } from '../../toolkit/project/generated/stale-files';
 import { synthesizeAll } from '../all-stacks';
 
 const { environments, stacks } = synthesizeAll();

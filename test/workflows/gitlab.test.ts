@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { load } from 'js-yaml';
-import { pipelines } from '../../cli/generated/pipelines';
 import { synthesize } from '../../synth/synthesize';
-import { Folder } from '../cli/check/small-project';
+import { pipelines } from '../../toolkit/project/generated/pipelines';
 import { example } from '../example/project';
 import { smallProject, trial } from '../small-project';
+import { Folder } from '../toolkit/review/check/small-project';
 
 // biome-ignore lint/suspicious/noExplicitAny: the schema is GitLab's.
 const pipelineOf = (project = example): any => load(new Map(pipelines.files(project, [])).get('.gitlab-ci.yml')!);

@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { findTerraform } from '../../../cli/toolchain/terraform-tool';
-import type { Tool } from '../../../cli/toolchain/tool';
 import { authority, sign } from '../../../region/authority';
 import { findVault } from '../../../region/tools';
+import { findTerraform } from '../../../toolkit/toolchain/terraform-tool';
+import type { Tool } from '../../../toolkit/toolchain/tool';
 import { bankRootPem } from '../../constructs/vault/engines/pki-certificates';
 import { Skip } from '../../e2e/results';
 import type { Addresses } from './addresses';

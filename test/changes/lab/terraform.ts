@@ -1,8 +1,8 @@
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Child } from '../../../cli/clients/process';
-import { writeConfiguration } from '../../../cli/clients/terraform-installation';
 import { providers } from '../../../config/versions';
+import { Child } from '../../../toolkit/clients/process';
+import { writeConfiguration } from '../../../toolkit/clients/terraform-installation';
 import { Skip } from '../../e2e/results';
 
 /** The block `terraform` of every configuration. */

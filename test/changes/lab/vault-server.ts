@@ -1,12 +1,12 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Method, VaultClient } from '../../../cli/clients/vault';
-import type { Tool } from '../../../cli/toolchain/tool';
 import { breakGlass } from '../../../policies/break-glass';
 import { ciApply } from '../../../policies/ci-apply';
 import { ciPlan } from '../../../policies/ci-plan';
 import type { MountFolders } from '../../../policies/mounts';
 import { people } from '../../../policies/names';
+import { type Method, VaultClient } from '../../../toolkit/clients/vault';
+import type { Tool } from '../../../toolkit/toolchain/tool';
 import { startRaftVault } from '../../servers/raft-vault';
 import { scratchStack } from '../program';
 

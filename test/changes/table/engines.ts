@@ -37,7 +37,7 @@ export const engines: readonly Subject[] = [
       customMetadata: [{ owner: 'a', team: 'Größe' }, { owner: 'b' }],
     },
     // It changes nothing in a stack that is not a tenant.
-    elsewhere: { autoRotate: '../cli/secrets/table.ts' },
+    elsewhere: { autoRotate: '../toolkit/operate/secrets/table.ts' },
   }),
   subject<s.TransitEngineProps>({
     construct: 'TransitEngine',

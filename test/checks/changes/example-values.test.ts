@@ -1,8 +1,8 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { libraryRoot } from '../../../config/library';
-import { config, Folder, smallProject } from '../../cli/check/small-project';
 import { runNew } from '../../cli/new-project';
+import { config, Folder, smallProject } from '../../toolkit/review/check/small-project';
 
 const account = '987654321098';
 const dev = 'environments/dev.ts';

@@ -8,7 +8,6 @@ import { Construct } from 'constructs';
 import { recordOf } from '../../../checks/changes/record';
 import { refusalLines } from '../../../checks/changes/refusal';
 import { refusalsSince } from '../../../checks/changes/refusals';
-import { unapproved } from '../../../cli/check/approvals';
 import type { Environment } from '../../../config/environment';
 import { useRecord } from '../../../constructs/terraform/stable-addresses';
 import { AppRoleAuth } from '../../../constructs/vault/auth/approle-auth';
@@ -24,6 +23,7 @@ import { SecretSource } from '../../../constructs/vault/secret-source';
 import { Workload } from '../../../constructs/vault/workload';
 import { readRecord } from '../../../synth/record';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { unapproved } from '../../../toolkit/review/check/approvals';
 import { shopRoot } from '../../constructs/vault/engines/shop-root';
 import { smallProject } from '../../small-project';
 

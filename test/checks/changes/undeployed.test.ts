@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { exceptUndeployed } from '../../../checks/changes/undeployed';
 import { noteUndeployed } from '../../../synth/undeployed';
-import { config, Folder, smallProject } from '../../cli/check/small-project';
+import { config, Folder, smallProject } from '../../toolkit/review/check/small-project';
 
 const places = ['dev tenant-a/a/kv', 'dev dev-tenant-a', 'dev tenant-ab/ab/kv', 'dev dev/region', 'qa tenant-a/a/kv'];
 const refusedIn = ({ root }: Folder) => {

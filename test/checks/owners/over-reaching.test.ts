@@ -9,15 +9,15 @@ import { Policy } from '@cdktf/provider-vault/lib/policy';
 import { Construct } from 'constructs';
 import { z } from 'zod';
 import { check } from '../../../checks/guardrails/check';
-import { review } from '../../../cli/plan/review';
-import { synthesizedPlan } from '../../../cli/plan/synthesized-plan';
-import { decisions } from '../../../cli/plan/words';
 import { WorkloadRole } from '../../../constructs/delivery/workload-role';
 import { CustomResources, defineKind } from '../../../constructs/platform/custom-resources';
 import { KvEngine } from '../../../constructs/vault/engines/kv-engine';
 import { asked } from '../../../constructs/vault/engines/kv-field';
 import { Workload } from '../../../constructs/vault/workload';
 import { synthesize } from '../../../synth/synthesize';
+import { review } from '../../../toolkit/review/plan/review';
+import { synthesizedPlan } from '../../../toolkit/review/plan/synthesized-plan';
+import { decisions } from '../../../toolkit/review/plan/words';
 import { smallProject, trial } from '../../small-project';
 
 type Body = (scope: Construct) => unknown;

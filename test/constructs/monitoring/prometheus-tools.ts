@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheFolder, intoCache } from '../../../cli/toolchain/cache';
-import { finish, type Progress } from '../../../cli/toolchain/tool';
+import { cacheFolder, intoCache } from '../../../toolkit/toolchain/cache';
+import { finish, type Progress } from '../../../toolkit/toolchain/tool';
 
 const packages = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'] as const;
 

@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { dirname, join } from 'node:path';
-import { Child } from '../../../cli/clients/process';
 import { secretsFolder } from '../../../constructs/monitoring/alert-routes';
+import { Child } from '../../../toolkit/clients/process';
 import { freePort } from '../../servers/port';
 import type { deployedMonitoring } from './deployed';
 import type { PrometheusTool } from './prometheus-tools';

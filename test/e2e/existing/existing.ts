@@ -1,14 +1,14 @@
 import { deepStrictEqual, match, notDeepStrictEqual } from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Child } from '../../../cli/clients/process';
-import type { Result } from '../../../cli/doctor/check';
-import { findTerraform } from '../../../cli/toolchain/terraform-tool';
 import { configFile, libraryRoot } from '../../../config/library';
 import { people } from '../../../policies/names';
 import { Eks } from '../../../region/eks';
 import { findMoto } from '../../../region/tools';
 import { synthesize } from '../../../synth/synthesize';
+import { Child } from '../../../toolkit/clients/process';
+import type { Result } from '../../../toolkit/operate/doctor/check';
+import { findTerraform } from '../../../toolkit/toolchain/terraform-tool';
 import { Moto, s3ControlVariables, useAws } from '../../servers/moto';
 import { smallProject, trial } from '../../small-project';
 import { onlyKeysLeft } from '../end';

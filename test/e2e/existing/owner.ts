@@ -1,8 +1,8 @@
 import * as ec2 from '@aws-sdk/client-ec2';
 import * as kms from '@aws-sdk/client-kms';
 import * as s3 from '@aws-sdk/client-s3';
-import { awsAccess } from '../../../cli/clients/aws';
 import type { EnvironmentInput } from '../../../config/environment';
+import { awsAccess } from '../../../toolkit/clients/aws';
 
 const Bucket = 'acme-states';
 

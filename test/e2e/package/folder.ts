@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, dirname, join } from 'node:path';
-import { Child } from '../../../cli/clients/process';
+import { Child } from '../../../toolkit/clients/process';
 import { runFolder } from '../run-folder';
 
 /** A folder outside the clone, in which a user types commands. */

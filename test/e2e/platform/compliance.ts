@@ -1,6 +1,6 @@
 import type { ListrTask } from 'listr2';
 import { complianceChecks } from '../../../checks/compliance/checks';
-import { poll } from '../../../cli/poll';
+import { poll } from '../../../toolkit/poll';
 import { Logins } from '../region/logins';
 import { untilHealthy } from '../region/nodes';
 import type { RegionRun } from '../region/region-run';

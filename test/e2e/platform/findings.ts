@@ -1,4 +1,4 @@
-import type { Result } from '../../../cli/doctor/check';
+import type { Result } from '../../../toolkit/operate/doctor/check';
 import type { RegionRun } from '../region/region-run';
 
 /** Runs `doctor` or `verify`. @returns a line for each check: verdict, name, and what it found */

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { text } from 'node:stream/consumers';
-import { poll } from '../../../cli/poll';
 import { severities } from '../../../constructs/monitoring/alert';
 import { issue } from '../../../region/authority';
 import { listen } from '../../../region/listen';
 import { setAddress } from '../../../region/network';
+import { poll } from '../../../toolkit/poll';
 import { deployedMonitoring } from '../../constructs/monitoring/deployed';
 import type { RegionRun } from '../region/region-run';
 import { until } from '../until';

@@ -1,7 +1,7 @@
-import { table } from '../../../cli/output';
-import { poll } from '../../../cli/poll';
 import type { Region } from '../../../region/region';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { poll } from '../../../toolkit/poll';
+import { table } from '../../../toolkit/text';
 import { type AllowedConnections, allowedConnections, type Labels, namespaceLabel } from './allowed-connections';
 import { type Attempt, addressIn, TestNetwork } from './test-network';
 

@@ -1,8 +1,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { Child } from '../../../cli/clients/process';
-import type { Tool } from '../../../cli/toolchain/tool';
 import {
   ask,
   type DatabaseServerOptions,
@@ -10,6 +8,8 @@ import {
   serverFolder,
   unprivileged,
 } from '../../../region/databases/server';
+import { Child } from '../../../toolkit/clients/process';
+import type { Tool } from '../../../toolkit/toolchain/tool';
 
 /** A MariaDB that requires TLS. Its root logs in through a socket that only this user can reach. */
 export class Mariadb {

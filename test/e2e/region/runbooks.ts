@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { poll } from '../../../cli/poll';
 import { regionFolder } from '../../../region/namespaces';
 import { texts } from '../../../synth/terraform-json';
+import { poll } from '../../../toolkit/poll';
 import { Runbook } from '../../drills/runbook';
 import type { Results } from '../results';
 import { untilHealthy } from './nodes';

@@ -1,8 +1,8 @@
 import type { ListrTask } from 'listr2';
-import { openSnapshot } from '../../../cli/snapshot/archive';
-import { SnapshotStore } from '../../../cli/snapshot/store';
 import { snapshotJobName } from '../../../constructs/snapshots/snapshot-job';
 import { platform } from '../../../stacks/names';
+import { openSnapshot } from '../../../toolkit/operate/snapshot/archive';
+import { SnapshotStore } from '../../../toolkit/operate/snapshot/store';
 import type { Results } from '../results';
 import type { RegionRun } from './region-run';
 

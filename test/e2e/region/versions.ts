@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findTerraform } from '../../../cli/toolchain/terraform-tool';
 import { images } from '../../../config/versions';
+import { findTerraform } from '../../../toolkit/toolchain/terraform-tool';
 import type { RegionRun } from './region-run';
 
 /** Versions as the servers of the region report them. Tags of images can promise others. */

@@ -1,9 +1,9 @@
 import type { ListrTask } from 'listr2';
-import { type KubernetesObject, trueCondition } from '../../../cli/clients/kubectl';
-import { poll } from '../../../cli/poll';
 import { releaseName } from '../../../constructs/vault-server/names';
 import { platform } from '../../../stacks/names';
 import { blocks } from '../../../synth/terraform-json';
+import { type KubernetesObject, trueCondition } from '../../../toolkit/clients/kubectl';
+import { poll } from '../../../toolkit/poll';
 import { typeCommands } from '../../drills/type-commands';
 import type { Results } from '../results';
 import { tryConnections } from './connections';

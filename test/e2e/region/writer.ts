@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { poll } from '../../../cli/poll';
 import { regionFolder } from '../../../region/namespaces';
 import { vaultClient } from '../../../region/workload';
 import { platform } from '../../../stacks/names';
+import { poll } from '../../../toolkit/poll';
 import type { RegionRun } from './region-run';
 
 const NAME = 'test-writer';

@@ -1,12 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { Terraform } from '../../../cli/clients/terraform';
 import { Eks } from '../../../region/eks';
 import { findMoto } from '../../../region/tools';
 import { environmentNamed, synthesize } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { wavesAmong } from '../../../synth/waves';
+import { Terraform } from '../../../toolkit/clients/terraform';
 import { awsVariables, Moto, s3ControlVariables, useAws } from '../../servers/moto';
 import { type Results, Skip } from '../results';
 import { environmentName, folderFor, releasedStack, requireNoReplacement } from './released';

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Terraform } from '../../../cli/clients/terraform';
 import { providers } from '../../../config/versions';
 import type { Block } from '../../../synth/terraform-json';
+import { Terraform } from '../../../toolkit/clients/terraform';
 import { withCluster } from '../../servers/api-server';
 import { Authority } from '../../servers/authority';
 import type { KubernetesClient } from '../../servers/kubernetes-client';

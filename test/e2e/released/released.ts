@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plan } from '../../../cli/clients/terraform';
 import type { Block } from '../../../synth/terraform-json';
+import type { Plan } from '../../../toolkit/clients/terraform';
 import { Skip } from '../results';
 import { runFolder } from '../run-folder';
 

@@ -1,11 +1,11 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { DescribeSubnetsCommand, EC2Client } from '@aws-sdk/client-ec2';
-import { awsAccess } from '../../../cli/clients/aws';
-import { findCluster } from '../../../cli/clients/kubectl';
 import type { Environment, EnvironmentInput } from '../../../config/environment';
 import { subnetsOf } from '../../../config/subnets';
 import { local } from '../../../environments/local';
 import { nameOf } from '../../../stacks/names';
+import { awsAccess } from '../../../toolkit/clients/aws';
+import { findCluster } from '../../../toolkit/clients/kubectl';
 
 /** Returns an environment for the VPC and the cluster that another one has created. It has one tenant of that one. */
 export async function guestOf(host: Environment): Promise<EnvironmentInput> {

@@ -1,9 +1,10 @@
 // Vault in a cluster that its environment did not create. The environment `local` stands for the cluster's owner.
-import { findCluster } from '../../../cli/clients/kubectl';
+
 import { local } from '../../../environments/local';
 import { Deployment } from '../../../region/deployment';
 import { runProgram } from '../../../synth/run-program';
 import { synthesize } from '../../../synth/synthesize';
+import { findCluster } from '../../../toolkit/clients/kubectl';
 import { parseEnvironment } from '../../example/project';
 import { endInRegion } from '../in-region';
 import { Results, type Say, Skip } from '../results';

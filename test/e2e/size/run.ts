@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { readAutopilot } from '../../../cli/clients/autopilot';
-import { poll } from '../../../cli/poll';
-import { Servers } from '../../../cli/resize/servers';
 import { podNames } from '../../../constructs/vault-server/names';
 import { regionFolder } from '../../../region/namespaces';
 import { runProgram } from '../../../synth/run-program';
+import { readAutopilot } from '../../../toolkit/clients/autopilot';
+import { Servers } from '../../../toolkit/operate/resize/servers';
+import { poll } from '../../../toolkit/poll';
 import { ChangedCheckout } from '../changed-checkout';
 import { deployAndCheck } from '../in-region';
 import { untilHealthy, vaultNodes } from '../region/nodes';

@@ -1,7 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Terraform } from '../../../cli/clients/terraform';
-import type { VaultClient } from '../../../cli/clients/vault';
 import { TenantDatabases } from '../../../region/databases/tenant-databases';
 import { Eks } from '../../../region/eks';
 import { Iam } from '../../../region/iam';
@@ -10,6 +8,8 @@ import { rolesOfOthers } from '../../../region/roles-of-others';
 import { findPostgres, findRedis } from '../../../region/tools';
 import { nameOf, vaultAddressVariable } from '../../../stacks/names';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { Terraform } from '../../../toolkit/clients/terraform';
+import type { VaultClient } from '../../../toolkit/clients/vault';
 import { had, type World } from '../../drills/world';
 import { awsVariables } from '../../servers/moto';
 import { freePort } from '../../servers/port';

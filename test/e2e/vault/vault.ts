@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
-import { findTerraform } from '../../../cli/toolchain/terraform-tool';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { findTerraform } from '../../../toolkit/toolchain/terraform-tool';
 import { World } from '../../drills/world';
 import { accessMatrix } from '../access-matrix';
 import { KubernetesLogins } from '../kubernetes-logins';

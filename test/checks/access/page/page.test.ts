@@ -1,7 +1,7 @@
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { htmlPage } from '../../../../checks/access/html';
 import { accessReport } from '../../../../checks/access/report';
-import { poll } from '../../../../cli/poll';
+import { poll } from '../../../../toolkit/poll';
 import { testUnless } from '../../../conditions';
 import { inside, kubernetesRole, type Rules } from '../sample-stacks';
 import { useBrowser, withoutBrowser } from './browser';

@@ -1,0 +1,184 @@
+import { rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { App } from 'cdktf';
+import { coreParts } from '../../../checks/changes/steps';
+import { protectedTypes } from '../../../checks/guardrails/rules/data-survives';
+import type { Environment } from '../../../config/environment';
+import { suggestion } from '../../../constructs/suggestion';
+import { UserError } from '../../../constructs/user-error';
+import { ciRoleArns } from '../../../stacks/ci';
+import { EmptiedStack } from '../../../stacks/emptied-stack';
+import { loadProject } from '../../../synth/load-project';
+import { defaultOutdir } from '../../../synth/outdir';
+import { readRecord } from '../../../synth/record';
+import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
+import { synthesizeApp } from '../../../synth/synthesize-app';
+import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { callerIn, hasAssumed } from '../../clients/aws';
+import { terraformVersion } from '../../clients/terraform';
+import { connect } from '../../clients/vault-connection';
+import { confirmByTyping } from '../../confirm';
+import { ApplyRecords } from '../../review/plan/apply-records';
+import { runStacks } from '../../terraform/run-stacks';
+import { storedState } from '../../terraform/state-store';
+import { counted, printable, table } from '../../text';
+import { refuseWithoutAccess } from '../apply/apply';
+import { refuseWhileUsed } from './stack-users';
+import { objectsOf, type StateObject } from './state-objects';
+import { VaultRemoval } from './vault-removal';
+
+/**
+ * Deletes what one stack has deployed: its leases and tokens, then its objects. It works from the state, so the program does not need to
+ * have the stack any more. The state stays in its bucket, without resources.
+ */
+export async function destroyStack(name: string, part: string, { yes }: { readonly yes?: boolean }): Promise<void> {
+  const project = loadProject();
+  const environment = environmentNamed(project.environments, name);
+  const full = `${name}-${part}`;
+  if (coreParts.includes(part))
+    throw new UserError(`'${name}' cannot work without ${full}. To destroy all of it: npx strongroom destroy ${name}`);
+  if (yes && !environment.disposable)
+    throw new UserError(
+      `'${name}' is not disposable, so destroying a stack needs a confirmation. Run this without --yes.`,
+    );
+  const { stacks } = synthesizeOne(name);
+  const declared = stacks.find((one) => one.name === full);
+  const recorded = Object.keys(readRecord(project.root).environments[name] ?? {});
+  await terraformVersion();
+  const { arn } = await callerIn(environment);
+  const { state } = await storedState(environment, full);
+  if (!state && !declared && !recorded.includes(part)) {
+    const known = [...new Set([...stacks.map((one) => one.part), ...recorded])].filter(
+      (one) => !coreParts.includes(one),
+    );
+    const others = known.length > 0 ? undefined : 'It has no tenant, and no optional part.';
+    throw new UserError(`${name} has no stack '${part}'. ${suggestion(part, known, others)}`);
+  }
+  const approval = recorded.includes(part) ? ` --approve ${full}` : '';
+  const next = declared
+    ? `The next apply creates it again, unless you remove it from the program and run: npx strongroom check --write${approval}`
+    : approval && `Now approve its removal: npx strongroom check --write${approval}`;
+  const objects = objectsOf(state);
+  if (objects.length === 0) return console.log(`${full} is not deployed. There is nothing to destroy. ${next}`.trim());
+
+  await refuseWhileUsed(environment, part, objects, stacks);
+  const { stack, write } = emptied(environment, part, objects, declared);
+  refuseWithoutAccess(arn, stacks, [stack]);
+  refuseCi(environment, arn, objects);
+  const removal = stack.uses('vault') ? await allowedRemoval(environment, stack, objects) : undefined;
+  write();
+  try {
+    // A plan shows that the caller can lock the state, and reaches the cluster. Vault may have lost mounts in an interrupted run.
+    const outside = objects.filter(({ provider }) => provider !== 'vault').map(({ address }) => `-target=${address}`);
+    console.error(`Checking that ${full} can be destroyed`);
+    const planned = await runStacks([stack], 'destroy', async (terraform) => {
+      await terraform.init(stack);
+      await terraform.tryPlan(stack, ...(outside.length > 0 ? outside : ['-refresh=false']));
+      return undefined;
+    });
+    if (!planned) throw new UserError('Nothing was destroyed.');
+    console.error(announcement(part, objects));
+    if (!yes) await confirm(environment, full);
+
+    await new ApplyRecords(environment, stacks).applying(stack, undefined, async () => {
+      await removal?.run((line) => console.error(line));
+      const done = await runStacks([stack], 'destroy', async (terraform) => {
+        await terraform.forget(stack, removal?.deleted.map(({ address }) => address) ?? []);
+        await terraform.apply(stack);
+        return undefined;
+      });
+      if (!done) throw new UserError('Not everything was destroyed. Fix the problem, then run the same command again.');
+    });
+  } finally {
+    // Nobody must apply it by mistake.
+    rmSync(stack.directory, { recursive: true, force: true });
+  }
+  console.log(`${full} is destroyed. ${next}`.trim());
+}
+
+/** Synthesizes the stack without resources, into a folder that no other command applies. */
+function emptied(
+  environment: Environment,
+  part: string,
+  objects: readonly StateObject[],
+  declared: SynthesizedStack | undefined,
+): { readonly stack: SynthesizedStack; write(): void } {
+  const add = (app: App) => {
+    const stack = new EmptiedStack(
+      app,
+      environment,
+      part,
+      objects.map(({ provider }) => provider),
+    );
+    // Only the program has the settings of a second provider block.
+    for (const { type } of declared?.providers.filter(({ config }) => config['alias']) ?? [])
+      stack.addOverride(`provider.${type}`, (declared!.json['provider'] as Record<string, unknown>)[type]);
+  };
+  const outdir = resolve(defaultOutdir(), '../.strongroom/destroy-stack');
+  const { stacks, write } = synthesizeApp([environment], add, outdir);
+  return { stack: stacks[0]!, write };
+}
+
+function breakGlassOf({ logins }: Environment): string {
+  const roles = logins.roleArns['break-glass'] ?? [];
+  return roles.length > 0 ? `break-glass (${roles.join(' or ')})` : 'break-glass';
+}
+
+/** @throws UserError if the caller is CI, and the stack has something in AWS that its boundary keeps. */
+function refuseCi(environment: Environment, caller: string, objects: readonly StateObject[]): void {
+  const kept = objects.find(({ provider, type }) => provider === 'aws' && protectedTypes.includes(type));
+  const people = environment.logins.roleArns['break-glass'] ?? [];
+  const isCi = ciRoleArns(environment).apply.some((arn) => !people.includes(arn) && hasAssumed(caller, arn));
+  if (!kept || !isCi) return;
+  throw new UserError(
+    `Nothing was destroyed. ${caller} is a role of CI, and cannot delete ${kept.address}. Run this as ${breakGlassOf(environment)}.`,
+  );
+}
+
+/** @throws UserError if the caller is not logged in to Vault, or its token cannot do all steps. */
+async function allowedRemoval(
+  environment: Environment,
+  stack: SynthesizedStack,
+  objects: readonly StateObject[],
+): Promise<VaultRemoval> {
+  const removal = new VaultRemoval((await connect([stack])).vault, objects);
+  const forbidden = await removal.forbidden();
+  if (!forbidden) return removal;
+  throw new UserError(
+    `Nothing was destroyed. Your token cannot ${forbidden}. Log in to Vault as ${breakGlassOf(environment)}, and run this again.`,
+  );
+}
+
+/** What outlives a stack that has a resource of this type. */
+const outliving: Readonly<Record<string, string>> = {
+  vault_database_secret_backend_connection:
+    "Vault's own users in the databases. Nobody has their passwords, so drop them",
+  vault_database_secret_backend_static_role: 'the database users of static roles, with their last passwords',
+  vault_pki_secret_backend_role: 'issued certificates, until they expire. Nobody can revoke them',
+  vault_aws_secret_backend_role: 'issued AWS sessions, until they expire',
+};
+
+function announcement(part: string, objects: readonly StateObject[]): string {
+  const types = [...new Set(objects.map(({ type }) => type))].sort();
+  const holders = objects.filter(({ type }) => protectedTypes.includes(type));
+  const kept = [
+    ...types.flatMap((type) => outliving[type] ?? []),
+    ...(part === 'monitoring' ? ['the EBS volume of Prometheus'] : []),
+  ];
+  const list = (title: string, lines: readonly string[]) =>
+    lines.length > 0 ? [`\n${title}`, ...lines.map((line) => `  ${printable(line)}`)] : [];
+  return [
+    table(
+      [`${counted(objects.length, 'resource')} to delete`, ''],
+      types.map((type) => [type, objects.filter((one) => one.type === type).length]),
+    ),
+    ...list('Deleted with all data:', holders.map(({ identity, address }) => identity?.label ?? address).sort()),
+    ...(objects.some(({ inVault }) => inVault) ? ['\nIts leases and the tokens of its roles are revoked first.'] : []),
+    ...list('Not deleted:', kept),
+  ].join('\n');
+}
+
+async function confirm({ account, region }: Environment, stack: string): Promise<void> {
+  if (!process.stdin.isTTY) throw new UserError('Nothing was destroyed. Run this in a terminal, to confirm it.');
+  await confirmByTyping(`Destroy all this in account ${account}, ${region}?`, stack, 'destroyed');
+}

@@ -1,0 +1,117 @@
+import { failure, ok, warning } from '../../../../checks/compliance/finding';
+import type { Environment } from '../../../../config/environment';
+import { hasCluster } from '../../../../config/parts';
+import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
+import { blocks } from '../../../../synth/terraform-json';
+import { findCluster } from '../../../clients/kubectl';
+import { connect, reach } from '../../../clients/vault-connection';
+import type { Check } from '../../../operate/doctor/check';
+import { vault as unsealed } from '../../../operate/doctor/checks/vault';
+import { storedState } from '../../../terraform/state-store';
+import { counted } from '../../../text';
+import { compareVersions } from '../../../version';
+
+/** The oldest version of Vault that Strongroom is tested with. */
+const OLDEST = '1.21.0';
+
+const concerns = ({ existing }: Environment) => existing.vault !== undefined;
+const persona = 'an administrator of that Vault';
+
+const version: Check = {
+  id: 'existing-vault',
+  why: 'An older Vault ignores arguments that it does not have, and only Vault Enterprise has namespaces.',
+  concerns,
+  run: async ({ environment, stacks, variables }) => {
+    const { version, enterprise } = await reach(stacks, variables).vault.health();
+    if (environment.existing.vault?.namespace && enterprise === false) {
+      return failure(`${version} is the community edition, which has no namespaces`, 'remove existing.vault.namespace');
+    }
+    if (compareVersions(version, OLDEST) >= 0) return ok(version);
+    return warning(`${version} is older than ${OLDEST}, and not tested`, 'ask its owner for an upgrade');
+  },
+};
+
+/** Objects whose names all users of a Vault share: the types of their resources, the argument with the name, and where Vault lists them. */
+const shared = [
+  ['mount', /^vault_(mount|(aws|azure)_secret_backend)$/, 'path', 'sys/mounts'],
+  ['auth method', /^vault_((jwt|github)_)?auth_backend$/, 'path', 'sys/auth'],
+  ['policy', /^vault_policy$/, 'name', 'sys/policies/acl?list=true'],
+  ['group', /^vault_identity_group$/, 'name', 'identity/group/name?list=true'],
+] as const;
+
+const names: Check = {
+  id: 'vault-names',
+  why: 'An apply cannot create what exists under the same name.',
+  concerns,
+  persona,
+  run: async ({ environment, stacks, variables }) => {
+    const { vault } = await connect(stacks, variables);
+    const inside = stacks.filter((stack) => stack.uses('vault'));
+    const created = (await Promise.all(inside.map((stack) => toCreate(environment, stack)))).flat();
+    const taken: string[] = [];
+    for (const [kind, types, argument, path] of shared) {
+      const { data = {} } = await vault
+        .expect('GET', path)
+        .catch((error) => (error.status === 404 ? {} : Promise.reject(error)));
+      const listed: readonly string[] = path.endsWith('list=true') ? (data.keys ?? []) : Object.keys(data);
+      const existing = new Set(listed.map((name) => name.replace(/\/$/, '').toLowerCase()));
+      for (const { type, config } of created) {
+        if (types.test(type) && existing.has(String(config[argument]).toLowerCase()))
+          taken.push(`${kind} ${config[argument]}`);
+      }
+    }
+    if (taken.length === 0) return ok(`no conflict with ${counted(created.length, 'new object')}`);
+    return failure(
+      `Vault has these already: ${taken.join(', ')}`,
+      'for a tenant, use other names, or adopt them with npx strongroom import\n' +
+        'for a persona, remove its login from logins; for ci-plan and ci-apply, ask the owner to rename the policy',
+    );
+  },
+};
+
+/** Resources of a stack that neither its state nor an import has. */
+async function toCreate(environment: Environment, stack: SynthesizedStack) {
+  const { state } = await storedState(environment, stack.name);
+  const known = new Set([
+    ...(state?.resources ?? []).map(({ type, name }) => `${type}.${name}`),
+    ...blocks(stack.json['import']).map(({ to }) => String(to)),
+  ]);
+  return stack
+    .allResources()
+    .filter(
+      ({ type, address }) =>
+        type.startsWith('vault_') && ![address, ...stack.moves.history(address)].some((one) => known.has(one)),
+    );
+}
+
+const kubernetes: Check = {
+  id: 'vault-kubernetes',
+  why: "Workloads log in at an auth method that Vault's owner has configured for their cluster.",
+  concerns,
+  persona,
+  run: async ({ environment, stacks, variables }) => {
+    const mount = environment.existing.vault!.kubernetesAuth;
+    const roles = stacks.flatMap((stack) => stack.resources('vault_kubernetes_auth_backend_role'));
+    if (!roles.some(({ config }) => config['backend'] === mount)) return ok('no workload logs in');
+    const { vault } = await connect(stacks, variables);
+    const fix =
+      'set existing.vault.kubernetesAuth to the path of the Kubernetes auth method for this cluster, or ask the owner of Vault for one';
+    const { data: methods } = await vault.expect('GET', 'sys/auth');
+    if (methods[`${mount}/`]?.type !== 'kubernetes')
+      return failure(`auth/${mount} is not a Kubernetes auth method`, fix);
+    const config = await vault
+      .expect('GET', `auth/${mount}/config`)
+      .catch((error) => (error.status === 404 ? undefined : Promise.reject(error)));
+    const host: string | undefined = config?.data.kubernetes_host;
+    if (!host) return failure(`auth/${mount} is not configured`, fix);
+    const endpoint = hasCluster(environment) ? (await findCluster(environment))?.endpoint : undefined;
+    // A Vault inside the cluster has another address for it.
+    const isOther =
+      endpoint && /\.eks\.amazonaws\.com/.test(host) && !host.toLowerCase().startsWith(endpoint.toLowerCase());
+    return isOther
+      ? failure(`auth/${mount} is for ${host}, but the cluster is at ${endpoint}`, fix)
+      : ok(`auth/${mount} asks ${host}`);
+  },
+};
+
+export const existingVault: readonly Check[] = [{ ...unsealed, concerns }, version, names, kubernetes];

@@ -1,0 +1,103 @@
+import type { Environment } from '../../../config/environment';
+import { UserError } from '../../../constructs/user-error';
+import { podNames } from '../../../constructs/vault-server/names';
+import { platform } from '../../../stacks/names';
+import { synthesizeOne } from '../../../synth/synthesize';
+import { type Kubectl, kubectlOf } from '../../clients/kubectl';
+import type { VaultClient } from '../../clients/vault';
+import { locate } from '../../clients/vault-connection';
+import { confirmByTyping } from '../../confirm';
+import { requireOwnVault } from '../../own-vault';
+import { colour, counted } from '../../text';
+import { VaultPod } from '../roll/pods';
+import { runSnapshotJob } from '../roll/roll';
+import { removeNodes } from './fewer-nodes';
+import { leaderAmong } from './raft-cluster';
+import { Servers } from './servers';
+import { resizing, resizingLines, volumeNames } from './size';
+
+interface ResizeOptions {
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+  readonly limit: string;
+}
+
+/** Does what an apply cannot: removes Vault nodes and grows volumes to the size that the program has, and sees new nodes join. */
+export async function resize(name: string, { dryRun, yes, limit }: ResizeOptions): Promise<void> {
+  const { environment, stacks } = synthesizeOne(name);
+  requireOwnVault(environment, 'Its owner decides its size.');
+  const { vault: size } = environment;
+  const kubectl = await kubectlOf(environment);
+  const log = (line: string) => console.error(line);
+  const servers = new Servers(kubectl, log, Number(limit));
+  const statefulSet = await servers.statefulSet();
+  if (!statefulSet) {
+    throw new UserError(`Vault has no StatefulSet. Create it: npx strongroom apply ${name} vault-server`);
+  }
+  const todo = resizing(size, statefulSet, await servers.claims());
+  const unready = statefulSet.spec.replicas - (statefulSet.status?.readyReplicas ?? 0);
+  const joining = unready > 0 ? [`wait until ${counted(unready, 'pod')} can serve, and repair a join that failed`] : [];
+  const lines = [...joining, ...resizingLines(size, todo)];
+  if (lines.length === 0) return console.log('All pods are ready, and there is nothing to resize.');
+  console.log([`This ${dryRun ? 'would' : 'will'}:`, ...lines].join('\n  '));
+  if (dryRun) return;
+
+  const removes = todo.leaving.length + todo.gone.length > 0;
+  const { ca, token = '' } = locate(stacks);
+  const needsVault = removes || unready > 0;
+  if (needsVault && !token) throw new UserError('VAULT_TOKEN is not set. Log in to Vault as operator, and set it.');
+  await requireAdministrator(environment, kubectl);
+  if (!yes) await confirm(name);
+  if (needsVault) {
+    const pods = podNames(statefulSet.spec.replicas).map(
+      (pod) => new VaultPod(pod, '', { kubectl, token, ...(ca && { ca }) }),
+    );
+    try {
+      await requireOperator(
+        await leaderAmong(pods).catch(({ message }: Error) => {
+          throw new UserError(`Nothing was resized: ${message}. Repair it, then run this command again.`);
+        }),
+      );
+      await servers.uncordon();
+      if (removes) await runSnapshotJob(kubectl, log);
+      await removeNodes({ servers, pods, gone: todo.gone, nodes: size.nodes, log });
+    } finally {
+      await Promise.all(pods.map((pod) => pod.close()));
+    }
+  }
+  // A pod that has moved has new volumes, of the old size.
+  const { growing, hasOldTemplates } = resizing(size, (await servers.statefulSet())!, await servers.claims());
+  const gib = { data: size.dataGiB, audit: size.auditGiB };
+  for (const volume of volumeNames) {
+    await servers.grow(
+      growing.filter((claim) => claim.volume === volume),
+      gib[volume],
+    );
+  }
+  if (hasOldTemplates) await servers.replaceTemplates(gib);
+  console.log(
+    colour.green(`Vault is resized. Apply the change, if you have not yet, and then run npx strongroom roll ${name}`),
+  );
+}
+
+async function requireAdministrator({ cluster }: Environment, kubectl: Kubectl): Promise<void> {
+  const needed = ['patch nodes', 'patch persistentvolumes', 'create statefulsets', 'delete persistentvolumeclaims'];
+  for (const request of needed) {
+    await kubectl.run('auth', 'can-i', ...request.split(' '), '-n', platform.vaultNamespace).catch(() => {
+      throw new UserError(
+        `Nothing was resized: you cannot ${request} in the cluster. Assume one of these roles: ${cluster.adminRoleArns.join(', ')}.`,
+      );
+    });
+  }
+}
+
+/** Vault checks the token before it looks for the missing ID. */
+async function requireOperator(leader: VaultClient): Promise<void> {
+  const { status } = await leader.call('POST', 'sys/storage/raft/remove-peer', { body: {} });
+  if (status === 403) throw new UserError('Nothing was resized: your token cannot remove nodes. Log in as operator.');
+}
+
+async function confirm(name: string): Promise<void> {
+  if (!process.stdin.isTTY) throw new UserError('Nothing was resized. To resize without a confirmation, add --yes.');
+  await confirmByTyping('Resize Vault?', name, 'resized');
+}

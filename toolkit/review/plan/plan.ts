@@ -1,0 +1,193 @@
+import { suggestion } from '../../../constructs/suggestion';
+import { UserError } from '../../../constructs/user-error';
+import { defaultBranch, stacksAt } from '../../../synth/base-branch';
+import { loadProject } from '../../../synth/load-project';
+import { environmentNamed, synthesize } from '../../../synth/synthesize';
+import type { Synthesis } from '../../../synth/synthesize-app';
+import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { callerIn, hasCredentials } from '../../clients/aws';
+import { terraformVersion } from '../../clients/terraform';
+import { comment } from './comment';
+import { notAppliedIn } from './not-applied';
+import { planStacks } from './plan-stacks';
+import { type Review, review } from './review';
+import { currentCommit } from './saved-plans';
+import { synthesizedPlan } from './synthesized-plan';
+import { terminalText } from './terminal';
+import { hasChanges } from './words';
+
+interface PlanOptions {
+  readonly json?: boolean;
+  readonly comment?: boolean;
+  /** Save the plans for `strongroom apply --saved`. */
+  readonly save?: boolean;
+  /** Branch or commit to compare with, instead of what is deployed. */
+  readonly base?: string;
+  /** Branch or commit to compare with, for what Terraform does not plan here: the stack `bootstrap`, and unselected or removed stacks. */
+  readonly since?: string;
+  /** Plan only the stacks that differ from their last complete apply, and those that depend on them. */
+  readonly affected?: boolean;
+}
+
+interface PlanResult {
+  readonly reviewed: Review;
+  readonly exitCode: number;
+}
+
+/** @param names Environments and stacks, such as `dev network`. Empty for all environments that are not disposable. */
+export async function plan(names: readonly string[], options: PlanOptions): Promise<void> {
+  const { json, save, since, affected = false } = options;
+  if (json && options.comment) throw new UserError('--json and --comment cannot be used together. Choose one.');
+  if (since !== undefined && (save || options.base !== undefined))
+    throw new UserError('--since cannot be used with --save or --base. Choose one.');
+  if (save && options.base !== undefined)
+    throw new UserError('--save needs plans of Terraform, which --base does not make.');
+  if (affected && options.base !== undefined)
+    throw new UserError('--affected chooses plans of Terraform, which --base does not make.');
+  const commit = save ? currentCommit() : undefined;
+  const synthesis = synthesizeFor(names);
+  // The stack `bootstrap` has a command of its own. Without credentials, it is compared like the others.
+  const deployed = select(names, synthesis, options.base !== undefined);
+  const base = options.base ?? (save || (await hasCredentials()) ? undefined : (since ?? defaultBranch()));
+  const { reviewed, exitCode } =
+    base === undefined
+      ? await planned(deployed, synthesis, affected, commit, since)
+      : compared(select(names, synthesis, true), synthesis, base);
+  if (json) console.log(JSON.stringify(reviewed, null, 2));
+  else console.log(options.comment ? comment(reviewed) : terminalText(reviewed));
+  process.exitCode = exitCode;
+}
+
+/** Synthesizes all environments, or the only one that the names mean. */
+function synthesizeFor(names: readonly string[]): Synthesis {
+  const environments = loadProject().environments;
+  const isIn = (environment: string) => (name: string) => `${name}-`.startsWith(`${environment}-`);
+  const [environment, ...others] = environments.map(({ name }) => name).filter((name) => names.some(isIn(name)));
+  const isOnly = environment && others.length === 0 && (names.includes(environment) || names.every(isIn(environment)));
+  return synthesize({ environments, ...(isOnly && { environment }) });
+}
+
+/** Selects stacks by full name, or by environment and name of the stack there. */
+function select(
+  names: readonly string[],
+  { stacks, environments: existing }: Synthesis,
+  withBootstrap: boolean,
+): readonly SynthesizedStack[] {
+  const given = (nameOf: (stack: SynthesizedStack) => string) =>
+    names.filter((name) => stacks.some((stack) => nameOf(stack) === name));
+  const environments = given(({ environment }) => environment.name);
+  const parts = given(({ part }) => part);
+  const full = given(({ name }) => name);
+  const unknown = names.find((name) => ![...environments, ...parts, ...full].includes(name));
+  if (unknown !== undefined) {
+    const all = existing.map(({ name }) => name);
+    const known = [...all, ...stacks.flatMap(({ name, part }) => [name, part])];
+    const others = `Use ${all.join(', ')}, or a stack such as network.`;
+    throw new UserError(`There is no environment or stack '${unknown}'. ${suggestion(unknown, known, others)}`);
+  }
+  const bootstrap = stacks.find(
+    ({ name, part }) => part === 'bootstrap' && (full.includes(name) || parts.includes(part)),
+  );
+  if (bootstrap && !withBootstrap) {
+    const { name, environment } = bootstrap;
+    throw new UserError(`${name} has a command of its own: npx strongroom bootstrap ${environment.name} --plan.`);
+  }
+  return stacks.filter(({ name, part, environment }) => {
+    if (part === 'bootstrap' && !withBootstrap) return false;
+    if (full.includes(name)) return true;
+    const isMeant = environments.length > 0 ? environments.includes(environment.name) : !environment.disposable;
+    return isMeant && (parts.length > 0 ? parts.includes(part) : environments.length > 0 || full.length === 0);
+  });
+}
+
+/** Reviews the difference from another branch. */
+function compared(wanted: readonly SynthesizedStack[], { stacks, environments }: Synthesis, base: string): PlanResult {
+  const old = stacksAt(base);
+  const left = inSameEnvironments(wanted, stacks);
+  const reviewed = { ...review(left, new Map(differences(wanted, old)), removed(old, left, environments)), base };
+  return { reviewed, exitCode: exitCodeOf(reviewed) };
+}
+
+function differences(wanted: readonly SynthesizedStack[], old: readonly SynthesizedStack[]) {
+  const before = (stack: SynthesizedStack) => old.find(({ name }) => name === stack.name);
+  return wanted.map((one) => [one.name, { plan: synthesizedPlan(before(one), one) }] as const);
+}
+
+/** Old stacks that the reviewed environments no longer have, and those of removed environments. */
+function removed(
+  old: readonly SynthesizedStack[],
+  reviewed: readonly SynthesizedStack[],
+  all: Synthesis['environments'],
+) {
+  const others = all.filter((one) => !reviewed.some(({ environment }) => environment === one));
+  return old.filter(
+    ({ name, environment }) =>
+      !reviewed.some((stack) => stack.name === name) && !others.some((other) => other.name === environment.name),
+  );
+}
+
+/** Reviews plans of Terraform. @param saveAs Commit to save them for. @default - they are not saved */
+async function planned(
+  selected: readonly SynthesizedStack[],
+  { environments, stacks, write }: Synthesis,
+  affected: boolean,
+  saveAs?: string,
+  since?: string,
+): Promise<PlanResult> {
+  // The Vault of a recovery environment is empty until a failover, so nobody can log in to it.
+  const standsBy = (stack: SynthesizedStack) =>
+    stack.uses('vault') &&
+    !process.env['VAULT_TOKEN'] &&
+    environmentNamed(environments, stack.environment.name).seal.replicaOf !== undefined;
+  const wanted = selected.filter((stack) => !standsBy(stack));
+  for (const { name } of selected.filter(standsBy))
+    console.error(`${name} is left out: its Vault waits for a failover.`);
+  const old = since === undefined ? undefined : stacksAt(since);
+  await terraformVersion();
+  const concerned = environments.filter((one) => wanted.some(({ environment }) => environment === one));
+  await Promise.all(concerned.map(callerIn));
+  write();
+  const { outcomes, leftOut, saved } = await planStacks(concerned, stacks, wanted, { affected, saveAs });
+  const left = inSameEnvironments(wanted, stacks);
+  const covered = new Set([
+    ...leftOut,
+    ...[...outcomes].flatMap(([name, outcome]) => ('problem' in outcome ? [] : name)),
+  ]);
+  const unplanned = left.filter(({ name }) => !covered.has(name));
+  const sinceBase = new Map(old && differences(unplanned, old));
+  const notApplied = (
+    await Promise.all(concerned.map((environment) => notAppliedIn(environment, stacks, covered, sinceBase)))
+  ).flat();
+  const reviewWith = (others: readonly { readonly name: string }[]): Review => {
+    const compared = [...sinceBase].filter(([name]) => others.some((stack) => stack.name === name));
+    return review(left, new Map([...outcomes, ...compared]), removed(old ?? [], left, environments), leftOut);
+  };
+  const bootstrap = left.filter(({ part }) => part === 'bootstrap');
+  const changed = notApplied.filter(({ changes }) => changes);
+  // The other stacks add facts. Pipelines decide by `stacks` and by the exit code what they apply.
+  const ofSelected = reviewWith(bootstrap);
+  return {
+    reviewed: {
+      ...(changed.length > 0 ? reviewWith([...bootstrap, ...changed]) : ofSelected),
+      stacks: ofSelected.stacks,
+      ...(affected && { leftOut }),
+      notApplied,
+      ...(saved && { saved }),
+    },
+    exitCode: exitCodeOf(ofSelected),
+  };
+}
+
+/** All stacks of the environments that `some` are in. */
+function inSameEnvironments(
+  some: readonly SynthesizedStack[],
+  stacks: readonly SynthesizedStack[],
+): readonly SynthesizedStack[] {
+  return stacks.filter(({ environment }) => some.some((one) => one.environment === environment));
+}
+
+function exitCodeOf({ stacks, losses, accessUnknown }: Review): number {
+  if (accessUnknown.length > 0 || stacks.some(({ problem }) => problem !== undefined)) return 1;
+  const differs = losses.length > 0 || stacks.some((stack) => hasChanges(stack) || stack.afterWave !== undefined);
+  return differs ? 2 : 0;
+}

@@ -1,0 +1,63 @@
+import { recordOf } from '../../checks/changes/record';
+import { refusalLines } from '../../checks/changes/refusal';
+import { refusalsSince } from '../../checks/changes/refusals';
+import { stillUndeployable } from '../../checks/changes/undeployed';
+import type { Project } from '../../config/project';
+import { UserError } from '../../constructs/user-error';
+import { type ProjectRecord, readRecord, recordFile } from '../../synth/record';
+import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import { addressRecord, recordText } from '../project/generated/address-record';
+import { staleFiles, writeFiles } from '../project/generated/stale-files';
+
+/**
+ * Compares stacks with the record of their project. Commands call it before they write stacks that are applied. It records a new
+ * environment whose last example value is gone.
+ *
+ * @param stacks All stacks of one or more environments.
+ * @throws UserError with the steps for each change that an apply would not complete.
+ */
+export function refuseChanges(project: Project, stacks: readonly SynthesizedStack[]): void {
+  const { root, environments } = project;
+  const record = readRecord(root);
+  const refusals = refusalsSince(record, environments, stacks);
+  if (refusals.length > 0) {
+    throw new UserError([`Nothing was changed. Compared with ${recordFile}:`, ...refusalLines(refusals)].join('\n'));
+  }
+  const updated = recordDeployable(record, project, stacks);
+  const known = new Set(holdersIn(updated));
+  if (holdersIn(recordOf(environments, stacks)).every((one) => known.has(one))) return;
+  console.error(
+    `${recordFile} lacks resources that hold data, so their next change is not checked. Run npx strongroom check --write.`,
+  );
+}
+
+/** Updates the environments that are recorded as undeployable, but can now be deployed. Otherwise, nothing would protect them afterwards. */
+function recordDeployable(record: ProjectRecord, project: Project, stacks: readonly SynthesizedStack[]): ProjectRecord {
+  const still = stillUndeployable(record, project);
+  const ready = project.environments
+    .filter(({ name }) => record.fields[name]?.['undeployable'] && !still.includes(name))
+    .filter(({ name }) => stacks.some(({ environment }) => environment.name === name));
+  if (ready.length === 0) return record;
+  const now = recordOf(ready, stacks);
+  const updated = {
+    fields: { ...record.fields, ...now.fields },
+    environments: { ...record.environments, ...now.environments },
+  };
+  for (const { name } of ready.filter(({ disposable }) => disposable)) {
+    delete updated.fields[name];
+    delete updated.environments[name];
+  }
+  writeFiles(project.root, staleFiles(project.root, new Map([[recordFile, recordText(updated)]]), [addressRecord]));
+  console.error(
+    `Updated ${recordFile}, because ${ready.map(({ name }) => name).join(', ')} can now be deployed. Commit it.`,
+  );
+  return updated;
+}
+
+function holdersIn({ environments }: ProjectRecord): readonly string[] {
+  return Object.entries(environments).flatMap(([environment, parts]) =>
+    Object.entries(parts).flatMap(([part, resources]) =>
+      Object.entries(resources).flatMap(([address, { data }]) => (data ? `${environment}-${part} ${address}` : [])),
+    ),
+  );
+}

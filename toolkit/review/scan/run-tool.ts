@@ -1,0 +1,38 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { LeftOut } from '../../../cli/progress';
+import { UserError } from '../../../constructs/user-error';
+import { Child } from '../../clients/process';
+import { logFolder } from '../../clients/terraform';
+import type { MissingTool, Tool } from '../../toolchain/tool';
+
+/** Whether a program failed because it could not download something. @param output Of the program. */
+export function needsDownload(output: string): boolean {
+  return /dial tcp|no such host|connection refused|could not connect to|failed to query available provider/i.test(
+    output,
+  );
+}
+
+/**
+ * Runs a scanner.
+ *
+ * @returns its output.
+ * @throws LeftOut if the scanner is missing, or cannot download what it needs.
+ * @throws UserError with the output, if the scanner has findings.
+ */
+export async function runTool(tool: Tool | MissingTool, args: readonly string[]): Promise<string> {
+  if ('sentence' in tool) throw new LeftOut(tool.sentence);
+  mkdirSync(logFolder, { recursive: true });
+  const lines: string[] = [];
+  const code = await new Child({
+    name: tool.name,
+    command: [...tool.command, ...args],
+    env: { ...process.env, NO_COLOR: '1' },
+    logFile: join(logFolder, `${tool.name}.log`),
+    onLine: (line) => lines.push(line),
+  }).exitCode;
+  const output = lines.join('\n').trim();
+  if (code === 0) return output;
+  if (needsDownload(output)) throw new LeftOut(`${tool.name} cannot download what it needs`);
+  throw new UserError(`${tool.name} ended with ${code}:\n${output}`);
+}
