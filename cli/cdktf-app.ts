@@ -6,6 +6,7 @@ import { findProjectRoot } from '../synth/load-project';
 import { runProgram } from '../synth/run-program';
 import { synthesize } from '../synth/synthesize';
 import { refuseChanges } from '../toolkit/review/refused-changes';
+import { terminal } from './terminal/terminal';
 
 /**
  * Synthesizes all environments of a project, for `cdktf synth`, `cdktf diff` and `cdktf deploy`. If a guardrail has a finding, it writes
@@ -26,7 +27,7 @@ export function synth(config: ProjectConfig): void {
       process.exitCode = 2;
       return;
     }
-    refuseChanges(project, synthesis.stacks);
+    refuseChanges({ project, io: terminal }, synthesis.stacks);
     synthesis.write();
   });
 }

@@ -43,8 +43,9 @@ export function synthesize({
 /** Synthesizes one environment. */
 export function synthesizeOne(
   name: string,
+  project: Project = loadProject(),
 ): Pick<Synthesis, 'stacks' | 'write'> & { readonly environment: Environment } {
-  const { environments, ...synthesis } = synthesize({ environment: name });
+  const { environments, ...synthesis } = synthesize({ project, environment: name });
   return { ...synthesis, environment: environmentNamed(environments, name) };
 }
 

@@ -1,8 +1,4 @@
 import Table from 'cli-table3';
-import { createColors } from 'picocolors';
-
-/** Colours text only on a terminal. The default of picocolors would also colour logs in CI. */
-export const colour = createColors(Boolean(process.stdout.isTTY && process.stderr.isTTY) && !process.env['NO_COLOR']);
 
 /** Returns a count with its noun, for example `1 finding`, `no findings` or `35 stacks`. */
 export function counted(count: number, noun: string): string {
@@ -12,6 +8,12 @@ export function counted(count: number, noun: string): string {
 /** Returns untrusted text as one line, without control characters and invisible characters, which could change what a terminal shows. */
 export function printable(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\s]+/gu, ' ').trim();
+}
+
+/** Returns text without control characters and invisible characters. Line breaks, tabs and the colours of this program stay. */
+export function withoutControls(text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: codes of colours begin with one.
+  return text.replace(/(\u001b\[(?:1|2|22|3[1-69])m)|\p{Cf}|[^\P{Cc}\n\t]/gu, '$1');
 }
 
 const bare = {

@@ -5,7 +5,8 @@ import type { PageData } from '../../checks/access/page/facts';
 import { possibleReaders, readingUsersOf } from '../../checks/access/readers';
 import type { AccessReport } from '../../checks/access/report';
 import { inProject } from '../../synth/project-root';
-import { colour, counted, paragraph, printable, table } from '../../toolkit/text';
+import { counted, paragraph, printable, table } from '../../toolkit/text';
+import { colour } from '../terminal/colour';
 
 /** The report for a terminal: what a person must know first, then a line for each principal. */
 export function overview({ environment, principals, rules, unread, live }: AccessReport): string {

@@ -1,8 +1,9 @@
 import { createInterface } from 'node:readline';
 import { UserError } from '../../constructs/user-error';
 import { encodingOf, exactTextOf, MiB } from '../../toolkit/input/read-input';
+import type { HiddenOptions } from '../../toolkit/io';
+import { withoutControls } from '../../toolkit/text';
 import { HiddenInput } from './hidden-input';
-import { withoutControls } from './safe-console';
 
 const maxBytes = MiB;
 const tooLong = 'The answer is larger than 1 MiB, the limit.';
@@ -28,13 +29,6 @@ export async function ask(question: string, interrupted?: AbortSignal): Promise<
       console.error('The answer is not UTF-8. Set your terminal to UTF-8.');
     else return answer;
   }
-}
-
-export interface HiddenOptions {
-  /** Accepts a pasted certificate or key with all its lines. */
-  readonly pem?: boolean;
-  /** What to do about an answer that is refused. @default 'Enter it again.' */
-  readonly otherwise?: string;
 }
 
 /**

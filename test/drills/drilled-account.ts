@@ -4,7 +4,7 @@ import { CreateBucketCommand, PutBucketVersioningCommand, S3Client } from '@aws-
 import type { Environment } from '../../config/environment';
 import { findMoto } from '../../region/tools';
 import { stateBucket, stateKeyAlias } from '../../stacks/names';
-import { awsAccess } from '../../toolkit/clients/aws';
+import { awsAccess } from '../context';
 import { type Say, Skip } from '../e2e/results';
 import { Moto, useAws } from '../servers/moto';
 import type { World } from './world';

@@ -2,8 +2,8 @@ import { KMSClient, paginateListKeys } from '@aws-sdk/client-kms';
 import { DescribeSecretCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
 import type { Environment } from '../../config/environment';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import { awsAccess } from '../../toolkit/clients/aws';
 import { type ExistingResource, existingKey } from '../../toolkit/deploy/bootstrap/existing-resources';
+import { awsAccess } from '../context';
 
 /**
  * What AWS has of a stack, and its state does not know: keys, which the next apply would make a second time, and what has a name,

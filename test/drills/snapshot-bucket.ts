@@ -1,6 +1,6 @@
 import { CreateBucketCommand, S3Client } from '@aws-sdk/client-s3';
-import { awsAccess } from '../../toolkit/clients/aws';
 import { SnapshotStore } from '../../toolkit/operate/snapshot/store';
+import { awsAccess } from '../context';
 import type { World } from './world';
 
 /** Creates the bucket for snapshots, unless an earlier drill has. */

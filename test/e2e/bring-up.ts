@@ -7,7 +7,7 @@ import { Moto, s3ControlVariables, useAws } from '../servers/moto';
 import { RecordFile } from '../../toolkit/deploy/init/record';
 import { ShareStore } from '../../toolkit/deploy/init/share-store';
 import { VaultNodes } from '../servers/vault-nodes';
-import { awsAccess } from '../../toolkit/clients/aws';
+import { awsAccess } from '../context';
 import { findMoto, findVault } from '../../region/tools';
 import { findTerraform } from '../../toolkit/toolchain/terraform-tool';
 import { holdCeremony, steps as ceremonySteps } from '../../toolkit/deploy/init/ceremony';

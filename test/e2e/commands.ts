@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { GetObjectCommand, S3Client } from '@aws-sdk/client-s3';
 import { stateBucket, stateKey } from '../../stacks/names';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import { awsAccess } from '../../toolkit/clients/aws';
 import { Child } from '../../toolkit/clients/process';
+import { awsAccess } from '../context';
 import { awsVariables, Moto } from '../servers/moto';
 import type { AccountRun } from './account-run';
 

@@ -17,7 +17,6 @@ import { complianceChecks } from '../../checks/compliance/checks';
 import type { Finding } from '../../checks/compliance/finding';
 import type { Environment } from '../../config/environment';
 import { snapshotBucket, stateBucket, unsealKeyAlias } from '../../stacks/names';
-import { awsAccess } from '../../toolkit/clients/aws';
 import type { Check } from '../../toolkit/operate/doctor/check';
 import { account, state } from '../../toolkit/operate/doctor/checks/account';
 import { certificate } from '../../toolkit/operate/doctor/checks/certificate';
@@ -28,6 +27,7 @@ import { leases, tokens } from '../../toolkit/operate/doctor/checks/tokens';
 import { raft, vault as vaultSeal } from '../../toolkit/operate/doctor/checks/vault';
 import { runCheck } from '../../toolkit/operate/doctor/doctor';
 import { nameAt } from '../../toolkit/operate/snapshot/store';
+import { awsAccess } from '../context';
 import type { AccountRun } from './account-run';
 import type { Results } from './results';
 

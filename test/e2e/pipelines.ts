@@ -5,7 +5,7 @@ import { DescribeKeyCommand, KMSClient, UpdateKeyDescriptionCommand } from '@aws
 import type { ListrTask } from 'listr2';
 import { IdentityProvider } from '../../region/identity-provider';
 import { unsealKeyAlias } from '../../stacks/names';
-import { awsAccess } from '../../toolkit/clients/aws';
+import { awsAccess } from '../context';
 import type { AccountRun } from './account-run';
 import { Github } from './github';
 import { claims, Jobs } from './jobs';

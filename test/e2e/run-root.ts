@@ -1,7 +1,7 @@
 import { recoveryShareName } from '../../stacks/names';
-import { awsAccess } from '../../toolkit/clients/aws';
 import { ShareStore } from '../../toolkit/deploy/init/share-store';
 import { RootGeneration } from '../../toolkit/operate/root/root-token';
+import { awsAccess } from '../context';
 import { openShare } from './open-share';
 import type { VaultRun } from './vault-run';
 

@@ -5,7 +5,7 @@ import { type Results, Skip } from './results';
 import { CreateBucketCommand, DeleteBucketPolicyCommand, DeleteObjectCommand, ListObjectVersionsCommand, S3Client } from '@aws-sdk/client-s3';
 import { DisableKeyCommand, EnableKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { VaultClient } from '../../toolkit/clients/vault';
-import { awsAccess } from '../../toolkit/clients/aws';
+import { awsAccess } from '../context';
 import { buffer } from 'node:stream/consumers';
 import { chunksOf } from '../../toolkit/clients/content';
 import { fillVault, overwrite, readValue } from './vault-contents';

@@ -1,16 +1,22 @@
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import { fromNodeProviderChain, fromTemporaryCredentials } from '@aws-sdk/credential-providers';
 import { attempts } from '../../checks/retries';
-import type { Environment } from '../../config/environment';
 import { UserError } from '../../constructs/user-error';
+import type { Target } from '../context';
+import type { AwsKeys, Identity } from '../identity';
 import { retryStrategy } from './aws-retries';
 import { ProxiedAgent } from './proxy';
 
-// Suppresses the SDK's warning about the Node.js versions of its next releases. Our SDK version is pinned.
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true';
+/** Configuration for any client of the AWS SDK. */
+export type AwsAccess = ReturnType<typeof clientConfiguration>;
 
 /** Client configuration of the AWS SDK, with the retries and the proxy of all clients. Requests time out within seconds. */
-export function awsAccess({ region }: Pick<Environment, 'region'>) {
+export function awsAccess({ environment, identity }: Target, region: string = environment.region): AwsAccess {
+  return clientConfiguration(identity, region);
+}
+
+function clientConfiguration({ awsKeys, variables }: Identity, region: string) {
+  const { AWS_PROFILE: profile } = variables;
   const requestHandler = {
     httpsAgent: new ProxiedAgent({ keepAlive: true, maxSockets: 50 }),
     connectionTimeout: 3000,
@@ -25,6 +31,8 @@ export function awsAccess({ region }: Pick<Environment, 'region'>) {
     maxAttempts: attempts.throttled,
     retryStrategy,
     requestHandler,
+    ...(profile && { profile }),
+    ...(awsKeys && { credentials: async (): Promise<AwsKeys> => awsKeys }),
     // Single sign-on has clients of its own, which need the proxy too.
     credentialDefaultProvider: (init: object) => fromNodeProviderChain({ ...init, clientConfig: { requestHandler } }),
   };
@@ -34,10 +42,10 @@ export function awsAccess({ region }: Pick<Environment, 'region'>) {
  * Client configuration for requests as an IAM role. The caller assumes the role, unless it is already logged in with it. The SDK renews
  * the credentials before they expire.
  */
-export function awsAccessAs(environment: Pick<Environment, 'region'>, RoleArn: string) {
+export function awsAccessAs(target: Target, RoleArn: string): AwsAccess {
   const credentials = async () => {
-    const { arn } = await callerIdentity(environment);
-    const clientConfig = awsAccess(environment);
+    const { arn } = await callerIdentity(target);
+    const clientConfig = awsAccess(target);
     const masterCredentials = new STSClient(clientConfig).config.credentials;
     if (hasAssumed(arn, RoleArn)) return masterCredentials();
     const params = { RoleArn, RoleSessionName: 'strongroom' };
@@ -45,7 +53,7 @@ export function awsAccessAs(environment: Pick<Environment, 'region'>, RoleArn: s
       throw awsRefusal(`${arn} cannot assume the role ${RoleArn}`, error);
     });
   };
-  return { ...awsAccess(environment), credentials };
+  return { ...awsAccess(target), credentials };
 }
 
 /** Whether the caller has assumed an IAM role. @param caller ARN as STS reports it, which lacks the path of the role. */
@@ -54,28 +62,26 @@ export function hasAssumed(caller: string, roleArn: string): boolean {
 }
 
 /** Whether a login to AWS is configured. It may have expired. */
-export function hasCredentials(): Promise<boolean> {
-  return new STSClient(awsAccess({ region: 'us-east-1' })).config.credentials().then(
+export function hasCredentials(identity: Identity): Promise<boolean> {
+  return new STSClient(clientConfiguration(identity, 'us-east-1')).config.credentials().then(
     () => true,
     ({ message }: Error) => !message.includes('from any providers'),
   );
 }
 
 /** Account and ARN of the caller. @throws UserError if nobody is logged in to AWS. */
-export async function callerIdentity(
-  environment: Pick<Environment, 'region'>,
-): Promise<{ readonly account: string; readonly arn: string }> {
-  const sts = new STSClient(awsAccess(environment));
+export async function callerIdentity(target: Target): Promise<{ readonly account: string; readonly arn: string }> {
+  const sts = new STSClient(awsAccess(target));
   const { Account = '', Arn = '' } = await sts.send(new GetCallerIdentityCommand({})).catch((error) => {
-    throw awsRefusal('Cannot read your AWS identity', error);
+    throw awsRefusal('Cannot read your AWS identity', error, target.identity);
   });
   return { account: Account, arn: Arn };
 }
 
 /** Account and ARN of the caller. @throws UserError if the caller is logged in to another account than that of the environment. */
-export async function callerIn(environment: Environment): ReturnType<typeof callerIdentity> {
-  const caller = await callerIdentity(environment);
-  const { name, account } = environment;
+export async function callerIn(target: Target): ReturnType<typeof callerIdentity> {
+  const caller = await callerIdentity(target);
+  const { name, account } = target.environment;
   if (caller.account === account) return caller;
   throw new UserError(`${name}: log in to AWS account ${account}. You are logged in to ${caller.account}.`);
 }
@@ -90,10 +96,11 @@ interface SdkError extends Error {
  * Translates an error of the AWS SDK into a sentence for the user.
  *
  * @param what What has failed, for example `Cannot read the bucket x`. Omitted if no request could have succeeded.
+ * @param identity Makes the advice for a rejected login specific.
  */
-export function awsRefusal(what: string, { name, message, code, $metadata }: SdkError): Error {
+export function awsRefusal(what: string, { name, message, code, $metadata }: SdkError, identity?: Identity): Error {
   const status = $metadata?.httpStatusCode;
-  const login = howToLogIn(message);
+  const login = howToLogIn(message, identity);
   if (/ExpiredToken/.test(name) || /(session|token)\b.*\bexpired/i.test(message)) {
     return new UserError(`The login to AWS has expired. ${login}`);
   }
@@ -120,9 +127,9 @@ export function awsRefusal(what: string, { name, message, code, $metadata }: Sdk
 }
 
 /** @param message Of the AWS SDK, which mentions single sign-on if the profile uses it. */
-function howToLogIn(message: string): string {
+function howToLogIn(message: string, identity?: Identity): string {
   if (/\bsso\b/i.test(message)) return 'Run `aws sso login`, then this command again.';
-  if (process.env['AWS_ACCESS_KEY_ID']) {
+  if (identity?.awsKeys) {
     return 'Replace the credentials in AWS_ACCESS_KEY_ID and the variables that belong to it, then run this command again.';
   }
   return 'Log in, for example with `aws sso login`, then run this command again.';

@@ -3,12 +3,14 @@ import { once } from 'node:events';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
 import { UserError } from '../../constructs/user-error';
-import { logFolder } from './terraform';
+import type { Context } from '../context';
+import { setting } from '../machine';
+import { logFolderOf } from '../paths';
 import { writeConfiguration } from './terraform-installation';
 
 /** Path of a program. @throws UserError if there is none: nobody should log in for nothing. */
 export function findProgram(name: string): string {
-  const folders = name.includes('/') ? ['.'] : (process.env['PATH'] ?? '').split(delimiter);
+  const folders = name.includes('/') ? ['.'] : (setting('PATH') ?? '').split(delimiter);
   for (const folder of folders) {
     const path = resolve(folder, name);
     try {
@@ -27,9 +29,18 @@ export function findProgram(name: string): string {
  * @param token For `VAULT_TOKEN`. @default - the program gets none
  * @returns its exit code, 127 if it did not start, 128 after a signal
  */
-export async function runWithToken(program: string, args: readonly string[], token?: string): Promise<number> {
+export async function runWithToken(
+  { project, identity, io }: Context,
+  program: string,
+  args: readonly string[],
+  token?: string,
+): Promise<number> {
   // If the command is Terraform, it installs no provider that only a state names, which would get the token.
-  const env = { ...process.env, TF_CLI_CONFIG_FILE: writeConfiguration(logFolder), VAULT_TOKEN: token };
+  const env = {
+    ...identity.variables,
+    TF_CLI_CONFIG_FILE: writeConfiguration(logFolderOf(project)),
+    VAULT_TOKEN: token,
+  };
   const child = spawn(program, args, { env, stdio: 'inherit' });
   // The terminal sends SIGINT to the program too. Other signals reach only this process.
   const forward = (signal: NodeJS.Signals) => child.kill(signal);
@@ -37,7 +48,7 @@ export async function runWithToken(program: string, args: readonly string[], tok
   return once(child, 'close')
     .then(([code]) => code ?? 128)
     .catch(({ message }: Error) => {
-      console.error(`The command did not start: ${message}`);
+      io.info(`The command did not start: ${message}`);
       return 127;
     })
     .finally(() => process.off('SIGTERM', forward).off('SIGHUP', forward));

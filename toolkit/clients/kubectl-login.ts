@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
+import type { Identity } from '../identity';
 
 /** A user of a kubeconfig. */
 export interface KubeUser {
@@ -37,7 +38,10 @@ export class KubectlLogin {
   private login = Promise.resolve(byKubectl);
   private renewal = 0;
 
-  constructor({ exec, ...others }: KubeUser = {}) {
+  constructor(
+    private readonly identity: Identity,
+    { exec, ...others }: KubeUser = {},
+  ) {
     const isEks = ['eks', 'get-token'].every((word) => exec?.args?.includes(word));
     if (isEks && exec?.apiVersion === 'client.authentication.k8s.io/v1beta1' && Object.keys(others).length === 0) {
       this.plugin = exec;
@@ -65,11 +69,11 @@ export class KubectlLogin {
   private async logIn({ command, args, env }: CredentialPlugin): Promise<Login> {
     const variables = Object.fromEntries(env?.map(({ name, value }) => [name, value]) ?? []);
     const { stdout } = await promisify(execFile)(command, args, {
-      env: { ...process.env, ...variables },
+      env: { ...this.identity.variables, ...variables },
       timeout: 60_000,
     });
     this.renewal = Date.parse(JSON.parse(stdout).status.expirationTimestamp) - marginMs || 0;
-    const own = process.env['KUBECONFIG'] || join(homedir(), '.kube/config');
+    const own = this.identity.variables['KUBECONFIG'] || join(homedir(), '.kube/config');
     const KUBECONFIG = [own, join(__dirname, 'kubectl-login.yaml')].join(delimiter);
     return { options: ['--user', 'strongroom-kept-token'], env: { KUBECONFIG, STRONGROOM_KUBECTL_CREDENTIAL: stdout } };
   }

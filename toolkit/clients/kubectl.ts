@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type Cluster, DescribeClusterCommand, EKSClient } from '@aws-sdk/client-eks';
-import type { Environment } from '../../config/environment';
 import { UserError } from '../../constructs/user-error';
 import { clusterName } from '../../stacks/names';
+import type { Target } from '../context';
+import type { Identity } from '../identity';
 import { awsAccess, awsRefusal } from './aws';
 import { KubectlLogin, type KubeUser } from './kubectl-login';
 import { Child } from './process';
@@ -41,6 +42,8 @@ export interface PortForward {
 /** Runs `kubectl` with one context, which stays the same if the user switches to another. */
 export class Kubectl {
   private constructor(
+    /** Its variables select the kubeconfig. */
+    readonly identity: Identity,
     private readonly context: string,
     private readonly login: KubectlLogin,
   ) {}
@@ -51,9 +54,9 @@ export class Kubectl {
    * @param endpoint URL of the cluster.
    * @throws UserError if `kubectl` is not installed, or its current context is another cluster.
    */
-  static async of(cluster: string, endpoint: string): Promise<Kubectl> {
+  static async of(identity: Identity, cluster: string, endpoint: string): Promise<Kubectl> {
     const login = `Run: aws eks update-kubeconfig --name ${cluster}`;
-    const text = await execute(['config', 'view', '--minify', '-o', 'json']).catch((error: Error) => {
+    const text = await execute(identity, ['config', 'view', '--minify', '-o', 'json']).catch((error: Error) => {
       if ('code' in error && error.code === 'ENOENT') {
         throw new UserError('kubectl is not on PATH. Install it: https://kubernetes.io/docs/tasks/tools/');
       }
@@ -67,7 +70,7 @@ export class Kubectl {
         `kubectl is configured for ${server ?? 'no cluster'}, but ${cluster} is at ${endpoint}. ${login}`,
       );
     }
-    return new Kubectl(context, new KubectlLogin(config.users?.[0]?.user));
+    return new Kubectl(identity, context, new KubectlLogin(identity, config.users?.[0]?.user));
   }
 
   /** Returns the output. @throws UserError with the last line of kubectl's error output. Its cause is all of it. */
@@ -83,7 +86,7 @@ export class Kubectl {
   private async send(args: readonly string[], input?: string): Promise<string> {
     try {
       return await this.login.call(({ options, env }) =>
-        execute(['--context', this.context, ...options, ...args], input, env),
+        execute(this.identity.with(env), ['--context', this.context, ...options, ...args], input),
       );
     } catch (error) {
       const { stderr, message } = error as Error & { readonly stderr?: string };
@@ -111,7 +114,7 @@ export class Kubectl {
     const child = new Child({
       name: 'kubectl',
       command: ['kubectl', ...args, '--address', '127.0.0.1'],
-      env: process.env,
+      env: this.identity.variables,
       logFile: '/dev/null',
       onLine: (line) => {
         lastLine = line;
@@ -131,8 +134,8 @@ interface KubeConfig {
   readonly users?: readonly { readonly user: KubeUser }[] | null;
 }
 
-async function execute(args: readonly string[], input?: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
-  const options = { env: { ...process.env, ...env }, timeout: 120_000, maxBuffer: 64 * 1024 * 1024 };
+async function execute({ variables }: Identity, args: readonly string[], input?: string): Promise<string> {
+  const options = { env: variables, timeout: 120_000, maxBuffer: 64 * 1024 * 1024 };
   const running = promisify(execFile)('kubectl', args, options);
   // If kubectl ends before it has read its input, its exit code says so.
   running.child.stdin?.on('error', () => {}).end(input);
@@ -145,9 +148,9 @@ function sameUrl(one: string, other: string): boolean {
 }
 
 /** Returns the cluster of an environment, or undefined if it does not exist. */
-export async function findCluster(environment: Environment): Promise<Cluster | undefined> {
-  const name = clusterName(environment);
-  const eks = new EKSClient(awsAccess(environment));
+export async function findCluster(target: Target): Promise<Cluster | undefined> {
+  const name = clusterName(target.environment);
+  const eks = new EKSClient(awsAccess(target));
   const answer = await eks.send(new DescribeClusterCommand({ name })).catch((error: Error) => {
     if (error.name === 'ResourceNotFoundException') return undefined;
     throw awsRefusal(`Cannot read the cluster ${name}`, error);
@@ -156,29 +159,30 @@ export async function findCluster(environment: Environment): Promise<Cluster | u
 }
 
 /** Returns `kubectl` for the cluster of an environment. @throws UserError if its current context is another cluster. */
-export async function kubectlOf(environment: Environment): Promise<Kubectl> {
-  return Kubectl.of(clusterName(environment), await endpointOf(environment));
+export async function kubectlOf(target: Target): Promise<Kubectl> {
+  return Kubectl.of(target.identity, clusterName(target.environment), await endpointOf(target));
 }
 
 /** As {@link kubectlOf}. If kubectl is not configured for the cluster, as in a pipeline, it gets a temporary configuration. */
-export async function logInToCluster(environment: Environment): Promise<Kubectl> {
-  const [name, endpoint] = [clusterName(environment), await endpointOf(environment)];
-  return Kubectl.of(name, endpoint).catch(async () => {
+export async function logInToCluster(target: Target): Promise<Kubectl> {
+  const [name, endpoint] = [clusterName(target.environment), await endpointOf(target)];
+  return Kubectl.of(target.identity, name, endpoint).catch(async () => {
     const folder = mkdtempSync(join(tmpdir(), 'strongroom-'));
     process.once('exit', () => rmSync(folder, { recursive: true }));
-    process.env['KUBECONFIG'] = join(folder, 'kubeconfig');
-    const login = ['eks', 'update-kubeconfig', '--region', environment.region, '--name', name];
-    await promisify(execFile)('aws', login, { timeout: 60_000 }).catch(({ code, message }) => {
+    const identity = target.identity.with({ KUBECONFIG: join(folder, 'kubeconfig') });
+    const login = ['eks', 'update-kubeconfig', '--region', target.environment.region, '--name', name];
+    await promisify(execFile)('aws', login, { env: identity.variables, timeout: 60_000 }).catch(({ code, message }) => {
       throw new UserError(
         code === 'ENOENT' ? 'aws is not on PATH. Install it: https://aws.amazon.com/cli/' : message.trim(),
       );
     });
-    return Kubectl.of(name, endpoint);
+    return Kubectl.of(identity, name, endpoint);
   });
 }
 
-async function endpointOf(environment: Environment): Promise<string> {
-  const cluster = await findCluster(environment);
+async function endpointOf(target: Target): Promise<string> {
+  const cluster = await findCluster(target);
+  const { environment } = target;
   const name = clusterName(environment);
   if (cluster?.endpoint) return cluster.endpoint;
   const wayOut = environment.existing.cluster

@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import { HttpsProxyAgent } from 'hpagent';
 import ipaddr from 'ipaddr.js';
 import { UserError } from '../../constructs/user-error';
+import { machineVariables } from '../machine';
 
 /**
  * The proxy for a URL, by the rules of Terraform and `kubectl`. Loopback addresses, and so port-forwards, never have one.
@@ -10,7 +11,7 @@ import { UserError } from '../../constructs/user-error';
  * @throws UserError if the variable is not the URL of an HTTP proxy.
  * @see https://pkg.go.dev/golang.org/x/net/http/httpproxy#Config
  */
-export function proxyFor(url: URL, variables: NodeJS.ProcessEnv = process.env): URL | undefined {
+export function proxyFor(url: URL, variables: NodeJS.ProcessEnv = machineVariables()): URL | undefined {
   const read = (name: string) => variables[name] || variables[name.toLowerCase()] || '';
   const name = url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
   const given = read(name).trim();

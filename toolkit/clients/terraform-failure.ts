@@ -1,9 +1,9 @@
-import { withoutControls } from '../../cli/terminal/safe-console';
 import { providers } from '../../config/versions';
 import { UserError } from '../../constructs/user-error';
 import { vaultAddressVariable } from '../../stacks/names';
 import { checksumsFile } from '../../synth/provider-checksums';
 import { registries, type TerraformProgram } from '../../synth/terraform-program';
+import { withoutControls } from '../text';
 
 /** A command of Terraform that has failed. */
 export interface FailedRun {

@@ -4,12 +4,13 @@ import { join, resolve } from 'node:path';
 import { providers } from '../../config/versions';
 import { UserError } from '../../constructs/user-error';
 import { registries, terraformProgram } from '../../synth/terraform-program';
+import { setting } from '../machine';
 
 /** Writes {@link installationConfiguration} to a folder. @returns path for `TF_CLI_CONFIG_FILE` */
 export function writeConfiguration(folder: string, registry: string = terraformProgram().registry): string {
   mkdirSync(folder, { recursive: true });
   const file = resolve(folder, 'terraformrc');
-  writeFileSync(file, installationConfiguration(process.env['STRONGROOM_PROVIDER_MIRROR'], [registry]));
+  writeFileSync(file, installationConfiguration(setting('STRONGROOM_PROVIDER_MIRROR'), [registry]));
   return file;
 }
 
@@ -52,8 +53,8 @@ export function requireMirror(place: string, mirror: string, hosts: readonly str
 
 /** Folder that saves a download for each stack. A mirror needs none. */
 export function pluginCache(): string | undefined {
-  if (process.env['STRONGROOM_PROVIDER_MIRROR']) return undefined;
-  const folder = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'strongroom/terraform-plugins');
+  if (setting('STRONGROOM_PROVIDER_MIRROR')) return undefined;
+  const folder = join(setting('XDG_CACHE_HOME') ?? join(homedir(), '.cache'), 'strongroom/terraform-plugins');
   mkdirSync(folder, { recursive: true });
   return folder;
 }

@@ -1,9 +1,9 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../../constructs/user-error';
-import { inProject } from '../../synth/load-project';
 import { withCommittedChecksums, writeLockFile } from '../../synth/provider-checksums';
 import { registries, type TerraformProgram, terraformProgram } from '../../synth/terraform-program';
+import { machineVariables } from '../machine';
 import { Child } from './process';
 import { failureOf } from './terraform-failure';
 import { pluginCache, writeConfiguration } from './terraform-installation';
@@ -21,9 +21,6 @@ interface Stack {
 /** Called with the number of resources that are done. */
 export type Progress = (done: number) => void;
 
-/** Gets `<stack>.log` for each stack. A region names its own, because root's files in the checkout would block the user's commands. */
-export const logFolder = process.env['STRONGROOM_LOGS'] || inProject('.strongroom/logs');
-
 const planFile = 'again.tfplan';
 
 /** Runs Terraform or OpenTofu in the folders of stacks. */
@@ -40,7 +37,7 @@ export class Terraform {
     private readonly env: NodeJS.ProcessEnv,
     private readonly logFolder: string,
   ) {
-    this.program = terraformProgram({ ...process.env, PATH: env['PATH'] ?? process.env['PATH'] });
+    this.program = terraformProgram({ ...machineVariables(), ...env });
     this.configuration = writeConfiguration(logFolder, this.program.registry);
   }
 
@@ -165,7 +162,7 @@ export class Terraform {
     const lines: string[] = [];
     const cache = pluginCache();
     const env = {
-      ...neutralVariables(),
+      ...machineVariables(),
       // Without the second variable, Terraform uses its cache only for providers with checksums. It still verifies those.
       ...(cache && { TF_PLUGIN_CACHE_DIR: cache, TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE: 'true' }),
       ...this.env,
@@ -216,11 +213,6 @@ export async function terraformVersion(): Promise<string> {
   const found = version ? `${product} ${version} on PATH is too old` : missing;
   const page = product === 'OpenTofu' ? 'opentofu.org/docs/intro/install' : 'developer.hashicorp.com/terraform/install';
   throw new UserError(`${found}. Install 1.11 or newer: https://${page}`);
-}
-
-function neutralVariables(): NodeJS.ProcessEnv {
-  const configuring = /^(AWS|TF|VAULT|KUBE|HELM)_/;
-  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !configuring.test(name)));
 }
 
 function counter(progress: Progress): (line: string) => void {

@@ -7,7 +7,8 @@ import { findProjectRoot, inProject, loadProject } from '../../synth/load-projec
 import { lockFileName, locksText, readLocks } from '../../synth/lock-file';
 import { checksumsFile } from '../../synth/provider-checksums';
 import { terraformProgram } from '../../synth/terraform-program';
-import { logFolder, Terraform, terraformVersion } from '../clients/terraform';
+import { logFolder } from '../ambient';
+import { Terraform, terraformVersion } from '../clients/terraform';
 import { requireMirror } from '../clients/terraform-installation';
 import { writeAll } from './write-all';
 

@@ -6,6 +6,8 @@ import type { Project } from '../../config/project';
 import { UserError } from '../../constructs/user-error';
 import { type ProjectRecord, readRecord, recordFile } from '../../synth/record';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import type { Context } from '../context';
+import type { Io } from '../io';
 import { addressRecord, recordText } from '../project/generated/address-record';
 import { staleFiles, writeFiles } from '../project/generated/stale-files';
 
@@ -16,23 +18,31 @@ import { staleFiles, writeFiles } from '../project/generated/stale-files';
  * @param stacks All stacks of one or more environments.
  * @throws UserError with the steps for each change that an apply would not complete.
  */
-export function refuseChanges(project: Project, stacks: readonly SynthesizedStack[]): void {
+export function refuseChanges(
+  { project, io }: Pick<Context, 'project' | 'io'>,
+  stacks: readonly SynthesizedStack[],
+): void {
   const { root, environments } = project;
   const record = readRecord(root);
   const refusals = refusalsSince(record, environments, stacks);
   if (refusals.length > 0) {
     throw new UserError([`Nothing was changed. Compared with ${recordFile}:`, ...refusalLines(refusals)].join('\n'));
   }
-  const updated = recordDeployable(record, project, stacks);
+  const updated = recordDeployable(record, project, stacks, io);
   const known = new Set(holdersIn(updated));
   if (holdersIn(recordOf(environments, stacks)).every((one) => known.has(one))) return;
-  console.error(
+  io.info(
     `${recordFile} lacks resources that hold data, so their next change is not checked. Run npx strongroom check --write.`,
   );
 }
 
 /** Updates the environments that are recorded as undeployable, but can now be deployed. Otherwise, nothing would protect them afterwards. */
-function recordDeployable(record: ProjectRecord, project: Project, stacks: readonly SynthesizedStack[]): ProjectRecord {
+function recordDeployable(
+  record: ProjectRecord,
+  project: Project,
+  stacks: readonly SynthesizedStack[],
+  io: Io,
+): ProjectRecord {
   const still = stillUndeployable(record, project);
   const ready = project.environments
     .filter(({ name }) => record.fields[name]?.['undeployable'] && !still.includes(name))
@@ -48,9 +58,7 @@ function recordDeployable(record: ProjectRecord, project: Project, stacks: reado
     delete updated.environments[name];
   }
   writeFiles(project.root, staleFiles(project.root, new Map([[recordFile, recordText(updated)]]), [addressRecord]));
-  console.error(
-    `Updated ${recordFile}, because ${ready.map(({ name }) => name).join(', ')} can now be deployed. Commit it.`,
-  );
+  io.info(`Updated ${recordFile}, because ${ready.map(({ name }) => name).join(', ')} can now be deployed. Commit it.`);
   return updated;
 }
 

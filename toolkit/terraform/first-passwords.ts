@@ -3,6 +3,7 @@ import { UserError } from '../../constructs/user-error';
 import { missingPassword } from '../../constructs/vault/engines/database-throw-away-password';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Plan, ResourceChange } from '../clients/terraform';
+import type { Identity } from '../identity';
 
 /** An argument of a resource whose value is a variable. */
 interface Use {
@@ -19,27 +20,30 @@ export function secretVariables(stacks: readonly SynthesizedStack[]): readonly s
 }
 
 /** Those of {@link secretVariables} without a value. GitHub sets a variable to an empty text if its secret does not exist. */
-export function missingSecrets(stacks: readonly SynthesizedStack[]): readonly string[] {
-  return secretVariables(stacks).filter((variable) => !process.env[variable]);
+export function missingSecrets(identity: Identity, stacks: readonly SynthesizedStack[]): readonly string[] {
+  return secretVariables(stacks).filter((variable) => !identity.variables[variable]);
 }
 
 /**
  * Values for the missing secrets. Terraform accepts an ephemeral variable for a saved plan only if the plan had one too, and then
  * requires it. {@link requireSecrets} refuses each plan that would send a placeholder.
  */
-export function placeholders(stacks: readonly SynthesizedStack[]): NodeJS.ProcessEnv {
-  return Object.fromEntries(missingSecrets(stacks).map((variable) => [variable, missingPassword]));
+export function placeholders(identity: Identity, stacks: readonly SynthesizedStack[]): NodeJS.ProcessEnv {
+  return Object.fromEntries(missingSecrets(identity, stacks).map((variable) => [variable, missingPassword]));
 }
 
-/** @throws UserError with the names of the variables, if a plan sends a secret that this process does not have. */
-export function requireSecrets(stack: SynthesizedStack, { resource_changes = [] }: Plan): void {
+/** @throws UserError with the names of the variables, if a plan sends a secret that the identity does not have. */
+export function requireSecrets(identity: Identity, stack: SynthesizedStack, { resource_changes = [] }: Plan): void {
   const needed = (uses: readonly Use[], needs: (use: Use, change: ResourceChange['change']) => boolean) => {
     const found = uses.filter((use) =>
       resource_changes.some(({ address, change }) => address.split('[')[0] === use.address && needs(use, change)),
     );
     return [...new Set(found.map(({ variable }) => variable))].join(', ');
   };
-  const secrets = needed(writeOnlyUses(stack), (use, change) => !process.env[use.variable] && sends(use, change));
+  const secrets = needed(
+    writeOnlyUses(stack),
+    (use, change) => !identity.variables[use.variable] && sends(use, change),
+  );
   const throwAway = needed(
     usesOf(stack, (config) => config['default'] === missingPassword),
     ({ path }, { actions, after }) => actions.includes('create') && valueAt(after, path) === missingPassword,

@@ -1,10 +1,12 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { GetObjectCommand, PutObjectCommand, type PutObjectCommandInput, S3Client } from '@aws-sdk/client-s3';
+import { GetObjectCommand, PutObjectCommand, type PutObjectCommandInput } from '@aws-sdk/client-s3';
 import type { Environment } from '../../config/environment';
 import { UserError } from '../../constructs/user-error';
 import { stateBucket, stateKey, stateKeyArn } from '../../stacks/names';
-import { awsAccess, awsRefusal } from '../clients/aws';
+import { awsRefusal } from '../clients/aws';
+import { bucketClient } from '../clients/bucket';
+import type { Target } from '../context';
 
 /** The parts of a Terraform state that this command reads. */
 export interface State {
@@ -30,12 +32,12 @@ export interface State {
 
 /** Reads the state of a stack from the environment's bucket. */
 export async function storedState(
-  environment: Environment,
+  target: Target,
   stack: string,
 ): Promise<{ readonly state?: State; readonly bucketExists: boolean }> {
-  const { Bucket, ...object } = placeOf(environment, stack);
+  const { Bucket, ...object } = placeOf(target.environment, stack);
   try {
-    const { Body } = await new S3Client(awsAccess(environment)).send(new GetObjectCommand({ Bucket, ...object }));
+    const { Body } = await bucketClient(target).send(new GetObjectCommand({ Bucket, ...object }));
     return { state: JSON.parse((await Body?.transformToString()) ?? ''), bucketExists: true };
   } catch (error) {
     const { name } = error as Error;
@@ -46,21 +48,24 @@ export async function storedState(
 
 /** Writes the state of a stack to the environment's bucket. @throws UserError with `IfNoneMatch`, if there is a state. */
 export async function writeState(
-  environment: Environment,
+  target: Target,
   stack: string,
   content: Pick<PutObjectCommandInput, 'Body' | 'IfNoneMatch'>,
 ): Promise<void> {
+  const { environment } = target;
   const put = new PutObjectCommand({
     ...placeOf(environment, stack),
     ...content,
     ContentType: 'application/json',
     ...stateEncryption(environment),
   });
-  await new S3Client(awsAccess(environment)).send(put).catch((error: Error) => {
-    const url = urlOf(environment, stack);
-    if (error.name !== 'PreconditionFailed') throw awsRefusal(`Cannot write ${url}`, error);
-    throw new UserError(`Another run has written ${url} in the meantime. Run this command again.`);
-  });
+  await bucketClient(target)
+    .send(put)
+    .catch((error: Error) => {
+      const url = urlOf(environment, stack);
+      if (error.name !== 'PreconditionFailed') throw awsRefusal(`Cannot write ${url}`, error);
+      throw new UserError(`Another run has written ${url} in the meantime. Run this command again.`);
+    });
 }
 
 /** Encrypts an object with the key for states, or with another one. */
@@ -78,7 +83,6 @@ function placeOf(environment: Environment, stack: string) {
   return {
     Bucket: stateBucket(environment),
     Key: stateKey(environment, stack),
-    ExpectedBucketOwner: environment.account,
   };
 }
 
@@ -92,16 +96,16 @@ export class StateStore {
   bucketExists = false;
 
   constructor(
-    private readonly environment: Environment,
+    private readonly target: Target,
     private readonly stack: string,
     readonly file: string,
   ) {
-    this.url = urlOf(environment, stack);
+    this.url = urlOf(target.environment, stack);
   }
 
   /** Reads the state from the bucket, if there is one. */
   async load(): Promise<void> {
-    const { state, bucketExists } = await storedState(this.environment, this.stack);
+    const { state, bucketExists } = await storedState(this.target, this.stack);
     if (state) this.stored = state;
     this.bucketExists = bucketExists;
   }
@@ -120,7 +124,7 @@ export class StateStore {
 
   /** Moves the state from the file to the bucket. @throws UserError if the bucket already has a state. */
   async moveToBucket(): Promise<void> {
-    await writeState(this.environment, this.stack, { Body: readFileSync(this.file), IfNoneMatch: '*' });
+    await writeState(this.target, this.stack, { Body: readFileSync(this.file), IfNoneMatch: '*' });
     await this.load();
     this.deleteFile();
   }

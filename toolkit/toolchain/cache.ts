@@ -2,9 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { setting } from '../machine';
 
 /** Outside every clone, so that the next one need not build or download again. */
-export const cacheFolder = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'strongroom');
+export const cacheFolder = join(setting('XDG_CACHE_HOME') ?? join(homedir(), '.cache'), 'strongroom');
 
 /** Makes `<cache>/<name>` by filling a folder beside it: an interrupted `fill` leaves nothing that looks complete. */
 export async function intoCache(name: string, fill: (folder: string) => Promise<void>): Promise<void> {

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { setting } from '../machine';
 import { type MissingTool, output, type Tool } from './tool';
 
 export interface SystemTool {
@@ -20,7 +21,7 @@ export async function findSystemTool({
   folders = [],
   without,
 }: SystemTool): Promise<Tool | MissingTool> {
-  const onPath = (process.env['PATH'] ?? '').split(delimiter);
+  const onPath = (setting('PATH') ?? '').split(delimiter);
   for (const folder of [...onPath, ...folders.flatMap(expand)]) {
     if (!existsSync(join(folder, name))) continue;
     const found = join(folder, name);

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { UserError } from '../../constructs/user-error';
 import { Child } from '../clients/process';
+import { machineVariables } from '../machine';
 
 /** A program that a local run starts. */
 export interface Tool {
@@ -38,7 +39,7 @@ export async function finish(
   variables: NodeJS.ProcessEnv = {},
 ): Promise<void> {
   const name = command.slice(0, 2).join(' ');
-  const env = { ...process.env, ...variables };
+  const env = { ...machineVariables(), ...variables };
   const lines: string[] = [];
   const onLine = (line: string) => {
     lines.push(line);

@@ -1,5 +1,6 @@
 import { createColors } from 'picocolors';
-import { withoutControls, withSafeConsole } from '../../../cli/terminal/safe-console';
+import { withSafeConsole } from '../../../cli/terminal/safe-console';
+import { withoutControls } from '../../../toolkit/text';
 import { restoreAfterEach } from '../../conditions';
 
 restoreAfterEach();

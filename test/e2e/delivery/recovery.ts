@@ -3,8 +3,8 @@ import { GetObjectCommand, ListObjectsV2Command, S3Client } from '@aws-sdk/clien
 import { load } from 'js-yaml';
 import type { ListrTask } from 'listr2';
 import type { KubernetesObject } from '../../../constructs/platform/custom-resources';
-import { awsAccess } from '../../../toolkit/clients/aws';
 import { SnapshotStore } from '../../../toolkit/operate/snapshot/store';
+import { awsAccess } from '../../context';
 import { blocksOf } from '../../drills/disaster-recovery';
 import { typeCommands } from '../../drills/type-commands';
 import { untilHealthy } from '../region/nodes';

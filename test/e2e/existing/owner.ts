@@ -2,7 +2,7 @@ import * as ec2 from '@aws-sdk/client-ec2';
 import * as kms from '@aws-sdk/client-kms';
 import * as s3 from '@aws-sdk/client-s3';
 import type { EnvironmentInput } from '../../../config/environment';
-import { awsAccess } from '../../../toolkit/clients/aws';
+import { awsAccess } from '../../context';
 
 const Bucket = 'acme-states';
 

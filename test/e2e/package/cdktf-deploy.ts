@@ -1,4 +1,5 @@
 // An administrator bootstraps an emulated account. Then a job of CI deploys with `cdktf`, without a terminal, as the manual shows.
+
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,8 +9,8 @@ import { Eks } from '../../../region/eks';
 import { findMoto } from '../../../region/tools';
 import { nameOf } from '../../../stacks/names';
 import { stacksIn } from '../../../synth/written-stacks';
-import { awsAccess } from '../../../toolkit/clients/aws';
 import { findTerraform } from '../../../toolkit/toolchain/terraform-tool';
+import { awsAccess } from '../../context';
 import { awsVariables, Moto, s3ControlVariables, useAws } from '../../servers/moto';
 import { missingFor } from '../missing';
 import { type Results, Skip } from '../results';

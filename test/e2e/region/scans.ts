@@ -4,8 +4,8 @@ import { GetObjectCommand, ListObjectVersionsCommand, S3Client } from '@aws-sdk/
 import type { ListrTask } from 'listr2';
 import { regionFolder } from '../../../region/namespaces';
 import { stateBucket } from '../../../stacks/names';
-import { awsAccess } from '../../../toolkit/clients/aws';
 import { declaredSecrets, readStatus } from '../../../toolkit/operate/secrets/secrets';
+import { awsAccess } from '../../context';
 import { findNoSecret } from '../leaks';
 import type { Results } from '../results';
 import { runFolder } from '../run-folder';

@@ -4,12 +4,12 @@ import type { Environment, EnvironmentInput } from '../../../config/environment'
 import { subnetsOf } from '../../../config/subnets';
 import { local } from '../../../environments/local';
 import { nameOf } from '../../../stacks/names';
-import { awsAccess } from '../../../toolkit/clients/aws';
 import { findCluster } from '../../../toolkit/clients/kubectl';
+import { awsAccess, targetOf } from '../../context';
 
 /** Returns an environment for the VPC and the cluster that another one has created. It has one tenant of that one. */
 export async function guestOf(host: Environment): Promise<EnvironmentInput> {
-  const vpcId = (await findCluster(host))!.resourcesVpcConfig!.vpcId!;
+  const vpcId = (await findCluster(targetOf(host)))!.resourcesVpcConfig!.vpcId!;
   const filter = { Filters: [{ Name: 'vpc-id', Values: [vpcId] }] };
   const { Subnets = [] } = await new EC2Client(awsAccess(host)).send(new DescribeSubnetsCommand(filter));
   const withIds = (ranges: Readonly<Record<string, string>>) =>

@@ -5,6 +5,7 @@ import { Deployment } from '../../../region/deployment';
 import { runProgram } from '../../../synth/run-program';
 import { synthesize } from '../../../synth/synthesize';
 import { findCluster } from '../../../toolkit/clients/kubectl';
+import { targetOf } from '../../context';
 import { parseEnvironment } from '../../example/project';
 import { endInRegion } from '../in-region';
 import { Results, type Say, Skip } from '../results';
@@ -69,7 +70,7 @@ runProgram(async () => {
   );
   await check('destroy: the environment is deleted', (say) => guest!.strongroom(say, 'destroy', 'guest', '--yes'));
   await check('destroy: the cluster stays, with what it had before', async () => {
-    if ((await findCluster(owner))?.status !== 'ACTIVE') throw new Error('the cluster is gone');
+    if ((await findCluster(targetOf(owner)))?.status !== 'ACTIVE') throw new Error('the cluster is gone');
     return requireSame(before.clusterWide, await clusterWideObjects(region));
   });
   endInRegion('shared', results);

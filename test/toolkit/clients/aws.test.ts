@@ -1,9 +1,10 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import { attempts } from '../../../checks/retries';
-import { awsAccess, awsAccessAs, awsRefusal } from '../../../toolkit/clients/aws';
+import { awsAccessAs, awsRefusal } from '../../../toolkit/clients/aws';
 import { useAws } from '../../cli/use-aws';
 import { restoreAfterEach } from '../../conditions';
+import { awsAccess, targetOf } from '../../context';
 import { awsStub } from '../../servers/aws-stub';
 
 restoreAfterEach();
@@ -87,7 +88,7 @@ describe('requests as an IAM role', () => {
   });
   afterAll(() => stub.stop());
   useAws(() => stub.url);
-  const accessKey = async () => (await awsAccessAs({ region: 'eu-west-1' }, role).credentials()).accessKeyId;
+  const accessKey = async () => (await awsAccessAs(targetOf({ region: 'eu-west-1' }), role).credentials()).accessKeyId;
 
   test('have the credentials of that role, which the caller assumes', async () => {
     caller = 'break-glass';

@@ -1,3 +1,4 @@
+import { caller } from '../../../cli/caller';
 import { KubectlLogin } from '../../../toolkit/clients/kubectl-login';
 
 const apiVersion = 'client.authentication.k8s.io/v1beta1';
@@ -14,7 +15,7 @@ function plugin(minutes: number, service = 'eks') {
 const next = (login: KubectlLogin) => login.call(async (given) => given);
 
 test('calls share a token, which is in no argument', async () => {
-  const login = new KubectlLogin({ exec: plugin(14) });
+  const login = new KubectlLogin(caller().identity, { exec: plugin(14) });
   const [first, second] = await Promise.all([next(login), next(login)]);
   expect(first.env['STRONGROOM_KUBECTL_CREDENTIAL']).toContain('of-prod-');
   expect(first.options.join()).not.toContain('of-prod-');
@@ -22,12 +23,12 @@ test('calls share a token, which is in no argument', async () => {
 });
 
 test('a token that could end during a call is replaced', async () => {
-  const login = new KubectlLogin({ exec: plugin(2) });
+  const login = new KubectlLogin(caller().identity, { exec: plugin(2) });
   expect((await next(login)).env).not.toEqual((await next(login)).env);
 });
 
 test('if the cluster refuses the token, kubectl logs in itself, and the next call gets a new token', async () => {
-  const login = new KubectlLogin({ exec: plugin(14) });
+  const login = new KubectlLogin(caller().identity, { exec: plugin(14) });
   const first = await next(login);
   const repeated = await login.call(async (given) => {
     if (given === first) throw new Error('error: You must be logged in to the server (Unauthorized)');
@@ -39,7 +40,7 @@ test('if the cluster refuses the token, kubectl logs in itself, and the next cal
 
 test('a call that fails for another reason is not repeated', async () => {
   const kubectl = jest.fn().mockRejectedValue(new Error('Error from server (Forbidden)'));
-  await expect(new KubectlLogin({ exec: plugin(14) }).call(kubectl)).rejects.toThrow('Forbidden');
+  await expect(new KubectlLogin(caller().identity, { exec: plugin(14) }).call(kubectl)).rejects.toThrow('Forbidden');
   expect(kubectl).toHaveBeenCalledTimes(1);
 });
 
@@ -49,5 +50,5 @@ test.each([
   ['a user who impersonates another', { exec: plugin(14), as: 'reader' }],
   ['a plugin that fails', { exec: { apiVersion, command: 'false', args: ['eks', 'get-token'] } }],
 ])('with %s, kubectl logs in itself', async (_, user) => {
-  expect(await next(new KubectlLogin(user))).toEqual(byKubectl);
+  expect(await next(new KubectlLogin(caller().identity, user))).toEqual(byKubectl);
 });

@@ -6,11 +6,11 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
-import { awsAccess } from '../../../toolkit/clients/aws';
 import { proxyFor } from '../../../toolkit/clients/proxy';
 import { VaultClient } from '../../../toolkit/clients/vault';
 import { request } from '../../../toolkit/clients/web';
 import { restoreAfterEach } from '../../conditions';
+import { awsAccess } from '../../context';
 import { Authority } from '../../servers/authority';
 
 restoreAfterEach();

@@ -3,10 +3,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import { attempts, pauseAfter } from '../../../checks/retries';
-import { awsAccess } from '../../../toolkit/clients/aws';
 import { VaultClient } from '../../../toolkit/clients/vault';
 import { request } from '../../../toolkit/clients/web';
 import { useAws } from '../../cli/use-aws';
+import { awsAccess } from '../../context';
 
 type Reply = number | 'reset' | readonly [status: number, retryAfter: string];
 /** The next answers. After them, all requests succeed. */

@@ -3,11 +3,12 @@ import { readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { emulatedAccount } from '../../../bench/emulated-account';
+import { caller } from '../../../cli/caller';
 import { authority, sign } from '../../../region/authority';
 import { Postgres } from '../../../region/databases/postgres';
 import { findPostgres } from '../../../region/tools';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { logFolder } from '../../../toolkit/clients/terraform';
+import { logFolder } from '../../../toolkit/ambient';
 import { pipelines } from '../../../toolkit/project/generated/pipelines';
 import { filesAt } from '../../../toolkit/project/generated/stale-files';
 import { requireSecrets, secretVariables } from '../../../toolkit/terraform/first-passwords';
@@ -31,7 +32,7 @@ describe('a plan of a tenant', () => {
         .resources('vault_database_secret_backend_connection')
         .find(({ config }) => config[kind])!;
       const change = { actions, before: before && { [kind]: [before] }, after: { [kind]: [after] }, after_unknown: {} };
-      requireSecrets(stack, { resource_changes: [{ address, type, change }] });
+      requireSecrets(caller().identity, stack, { resource_changes: [{ address, type, change }] });
     };
   const version = (password_wo_version: number) => ({ password_wo_version });
 

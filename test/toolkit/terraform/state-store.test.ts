@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type State, StateStore } from '../../../toolkit/terraform/state-store';
+import { targetOf } from '../../context';
 import { loadEnvironments } from '../../example/project';
 
 const folder = mkdtempSync(join(tmpdir(), 'state-store-'));
@@ -9,7 +10,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const file = join(folder, 'terraform.tfstate');
 const prod = loadEnvironments().find(({ name }) => name === 'prod')!;
-const store = new StateStore(prod, 'prod-bootstrap', file);
+const store = new StateStore(targetOf(prod), 'prod-bootstrap', file);
 const state = (serial: number, lineage: string): State => ({
   serial,
   lineage,

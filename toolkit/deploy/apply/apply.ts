@@ -2,14 +2,13 @@ import { checkStacks, findingText } from '../../../checks/guardrails/check';
 import type { Environment } from '../../../config/environment';
 import { suggestion } from '../../../constructs/suggestion';
 import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
 import { synthesizeOne } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { wavesAmong } from '../../../synth/waves';
+import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn, hasAssumed } from '../../clients/aws';
 import { type Plan, terraformVersion } from '../../clients/terraform';
 import { reach } from '../../clients/vault-connection';
-import { confirmByTyping } from '../../confirm';
 import { refuseUnprepared } from '../../operate/resize/refuse-unprepared';
 import { firstApply } from '../../own-vault';
 import { ApplyRecords } from '../../review/plan/apply-records';
@@ -49,22 +48,22 @@ export async function apply(name: string, parts: readonly string[], options: App
   const wanted = selected.filter((stack) => !saved || saved.files.has(stack.name));
   const { findings } = checkStacks(wanted);
   if (findings.length > 0) throw new UserError(`Nothing was applied.\n${findings.map(findingText).join('\n')}`);
-  refuseChanges(loadProject(), stacks);
+  refuseChanges(ambient(), stacks);
   await terraformVersion();
-  const { arn } = await callerIn(environment);
+  const { arn } = await callerIn(ambient(environment));
   refuseWithoutAccess(arn, stacks, wanted);
   await refuseUnprepared(environment, wanted);
   if (!options.yes) await confirm(environment, wanted);
   write();
   const allowed = async (stack: SynthesizedStack, plan: Plan) => {
     if (!environment.disposable) await refusePlan(stack, plan, options.approve ?? [], () => reach(stacks).vault);
-    requireSecrets(stack, plan);
+    requireSecrets(ambient().identity, stack, plan);
   };
   if (saved) await checkAll(wanted, saved.files, allowed);
   const records = new ApplyRecords(environment, stacks);
   const applied: string[] = [];
   const inits = new Map<SynthesizedStack, Promise<void>>();
-  const done = await runStacks(wanted, 'apply', async (terraform, stack, progress) => {
+  const done = await runStacks(ambient(), wanted, 'apply', async (terraform, stack, progress) => {
     const init = (one: SynthesizedStack) => inits.get(one) ?? inits.set(one, terraform.init(one)).get(one)!;
     await init(stack);
     const onProgress = (done: number) => {
@@ -84,7 +83,7 @@ export async function apply(name: string, parts: readonly string[], options: App
     let changed: boolean;
     if (file) changed = await applyReviewed(terraform, stack, file, applyPlan);
     // A plan of a disposable environment is refused only for a missing secret, and reading one takes seconds.
-    else if (environment.disposable && missingSecrets([stack]).length === 0)
+    else if (environment.disposable && missingSecrets(ambient().identity, [stack]).length === 0)
       changed = await records.applying(stack, now, () => terraform.apply(stack, onProgress));
     else changed = await terraform.withPlan(stack, (plan) => applyPlan(plan));
     applied.push(stack.name);
@@ -119,7 +118,7 @@ async function checkAll(
   saved: PlanFiles,
   check: (stack: SynthesizedStack, plan: Plan) => Promise<void>,
 ): Promise<void> {
-  const readable = await runStacks(stacks, 'plan', async (terraform, stack) => {
+  const readable = await runStacks(ambient(), stacks, 'plan', async (terraform, stack) => {
     await terraform.init(stack);
     await terraform.withPlan(stack, (plan) => check(stack, plan), saved.get(stack.name));
     return undefined;

@@ -4,9 +4,9 @@ import { refusePlaceholders } from '../../../config/placeholders';
 import { UserError } from '../../../constructs/user-error';
 import { loadProject } from '../../../synth/load-project';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
-import { confirmByTyping } from '../../confirm';
 import { refuseChanges } from '../../review/refused-changes';
 import { counted, table } from '../../text';
 import { checkBucket } from '../preflight/existing/bucket';
@@ -26,9 +26,9 @@ export async function bootstrap(name: string, { plan: planOnly, yes, json }: Boo
   const stack = stacks.find(({ part }) => part === 'bootstrap')!;
   const { findings } = checkStacks([stack]);
   if (findings.length > 0) throw new UserError(`Nothing was changed.\n${findings.map(findingText).join('\n')}`);
-  refuseChanges(loadProject(), stacks);
+  refuseChanges(ambient(), stacks);
   await terraformVersion();
-  const { arn } = await callerIn(environment);
+  const { arn } = await callerIn(ambient(environment));
   if (environment.existing.stateBucket) await refuseUnfitBucket(environment);
   console.error(`Planning the bootstrap of '${name}' in account ${account}, ${region}, as ${arn}`);
 

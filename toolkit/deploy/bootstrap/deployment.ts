@@ -5,6 +5,7 @@ import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Block } from '../../../synth/terraform-json';
 import { terraformCommand } from '../../../synth/terraform-program';
+import { ambient } from '../../ambient';
 import { type Plan, type Progress, Terraform } from '../../clients/terraform';
 import { type State, StateStore } from '../../terraform/state-store';
 import { existingResources } from './existing-resources';
@@ -39,7 +40,7 @@ export class Deployment {
     const folder = join(files, 'bootstrap', environment.name);
     this.name = stack.name;
     this.directory = join(folder, 'work');
-    this.state = new StateStore(environment, stack.name, join(folder, 'terraform.tfstate'));
+    this.state = new StateStore(ambient(environment), stack.name, join(folder, 'terraform.tfstate'));
     const variables = Object.entries(process.env).filter(([variable]) => variable.startsWith('AWS_'));
     this.terraform = new Terraform(Object.fromEntries(variables), join(folder, 'logs'));
   }

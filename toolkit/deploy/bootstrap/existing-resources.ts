@@ -4,6 +4,7 @@ import { HeadBucketCommand, S3Client } from '@aws-sdk/client-s3';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import type { State } from '../../terraform/state-store';
 
@@ -28,7 +29,7 @@ export async function existingResources(
   const key = unknown.some(({ type }) => type.startsWith('aws_kms_'))
     ? await existingKey(environment, alias, description)
     : undefined;
-  const [iam, s3] = [new IAMClient(awsAccess(environment)), new S3Client(awsAccess(environment))];
+  const [iam, s3] = [new IAMClient(awsAccess(ambient(environment))), new S3Client(awsAccess(ambient(environment)))];
   const arn = `arn:aws:iam::${environment.account}`;
   const ids: Readonly<Record<string, (config: SynthesizedElement['config']) => unknown>> = {
     aws_s3_bucket: ({ bucket }) => ifFound(bucket, (Bucket) => s3.send(new HeadBucketCommand({ Bucket }))),
@@ -67,7 +68,7 @@ export async function existingKey(
   alias: string,
   description: string,
 ): Promise<{ readonly id?: string | undefined; readonly hasAlias: boolean }> {
-  const client = new KMSClient(awsAccess(environment));
+  const client = new KMSClient(awsAccess(ambient(environment)));
   const describe = async (KeyId = '') => (await client.send(new DescribeKeyCommand({ KeyId }))).KeyMetadata;
   const key = await describe(alias).catch((error: Error) => {
     if (error.name === 'NotFoundException') return undefined;

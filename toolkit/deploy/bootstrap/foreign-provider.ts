@@ -3,6 +3,7 @@ import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { type SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Block } from '../../../synth/terraform-json';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import type { State } from '../../terraform/state-store';
 
@@ -36,7 +37,7 @@ export async function readForeignProvider(
 async function isForeign(environment: Environment, { config }: SynthesizedElement): Promise<boolean> {
   const host = String(config['url']).replace('https://', '');
   const OpenIDConnectProviderArn = `arn:aws:iam::${environment.account}:oidc-provider/${host}`;
-  const iam = new IAMClient(awsAccess(environment));
+  const iam = new IAMClient(awsAccess(ambient(environment)));
   const found = await iam
     .send(new GetOpenIDConnectProviderCommand({ OpenIDConnectProviderArn }))
     .catch((error: Error) => {

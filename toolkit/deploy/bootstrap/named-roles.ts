@@ -10,6 +10,7 @@ import type { Environment } from '../../../config/environment';
 import { policyJson } from '../../../constructs/aws/policy';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 
 /** An IAM role that the environment names, and that people assume. */
@@ -76,7 +77,7 @@ export class NamedRoles {
   private readonly found = new Map<string, Promise<string | undefined>>();
 
   constructor(private readonly environment: Environment) {
-    this.iam = new IAMClient(awsAccess(environment));
+    this.iam = new IAMClient(awsAccess(ambient(environment)));
   }
 
   /** Those that do not exist yet. @throws UserError if other roles have their names, or those of the roles in `stacks`. */

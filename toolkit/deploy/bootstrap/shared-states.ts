@@ -1,6 +1,7 @@
 import { DeleteObjectCommand, paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
 import type { Environment } from '../../../config/environment';
 import { stateBucket, stateFolder } from '../../../stacks/names';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 
 /**
@@ -9,7 +10,7 @@ import { awsAccess, awsRefusal } from '../../clients/aws';
  */
 export async function deleteSharedStates(environment: Environment): Promise<void> {
   if (!environment.existing.stateBucket) return;
-  const client = new S3Client(awsAccess(environment));
+  const client = new S3Client(awsAccess(ambient(environment)));
   const bucket = { Bucket: stateBucket(environment), ExpectedBucketOwner: environment.account };
   const Prefix = `${stateFolder(environment)}/`;
   const stack = `${environment.name}-[\\w-]+`;

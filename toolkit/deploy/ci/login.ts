@@ -6,6 +6,7 @@ import { References } from '../../../synth/references';
 import { synthesizeOne } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { texts } from '../../../synth/terraform-json';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal, callerIn } from '../../clients/aws';
 import { findProgram, runWithToken } from '../../clients/command';
 import { Child } from '../../clients/process';
@@ -31,7 +32,7 @@ export async function login(name: string, job: Job, [program, ...args]: readonly
   const { environment, stacks } = synthesizeOne(name);
   // Jobs elsewhere use the IAM role of their runner.
   if (process.env['ACTIONS_ID_TOKEN_REQUEST_URL']) await assumeRole(environment, job);
-  const { arn } = await callerIn(environment);
+  const { arn } = await callerIn(ambient(environment));
   console.error(`AWS: ${arn}`);
   const notReached = ({ message }: Error) => void console.error(`Cannot reach Vault through the cluster: ${message}`);
   const endForward = process.env['VAULT_ADDR'] ? undefined : await reachVault(environment).catch(notReached);
@@ -39,7 +40,7 @@ export async function login(name: string, job: Job, [program, ...args]: readonly
     const { vault } = reach(stacks);
     const token = await logInToVault(vault, await vaultLogin(environment, stacks, job, arn));
     await Child.hold(async () => {
-      process.exitCode = await runWithToken(path, args, token);
+      process.exitCode = await runWithToken(ambient(), path, args, token);
       if (!token) return;
       await vault.call('POST', 'auth/token/revoke-self', { token }).catch(({ message }: Error) => {
         console.error(`The token for Vault was not revoked, and expires by itself: ${message}`);
@@ -59,7 +60,7 @@ async function assumeRole(environment: Environment, job: Job): Promise<void> {
     WebIdentityToken: await identityToken('sts.amazonaws.com'),
     DurationSeconds: sessionSeconds[job],
   });
-  const { Credentials } = await new STSClient(awsAccess(environment)).send(command).catch((error) => {
+  const { Credentials } = await new STSClient(awsAccess(ambient(environment))).send(command).catch((error) => {
     throw awsRefusal(`This job cannot assume ${RoleArn}`, error);
   });
   process.env['AWS_ACCESS_KEY_ID'] = Credentials!.AccessKeyId;

@@ -7,6 +7,7 @@ import { releaseName } from '../../../constructs/vault-server/names';
 import { publishedCaName } from '../../../constructs/vault-server/published-ca';
 import { platform } from '../../../stacks/names';
 import { inProject } from '../../../synth/load-project';
+import { ambient } from '../../ambient';
 import { logInToCluster } from '../../clients/kubectl';
 import { VaultClient } from '../../clients/vault';
 
@@ -24,7 +25,7 @@ export async function reachVault(environment: Environment): Promise<(() => Promi
   const { vault: existing } = environment.existing;
   if (existing) return existing.ca ? trust(environment, existing.ca) : undefined;
   const { vaultNamespace: namespace } = platform;
-  const kubectl = await logInToCluster(environment);
+  const kubectl = await logInToCluster(ambient(environment));
   // A single request, because a runner outside the VPC gets no answer.
   const path = `/api/v1/namespaces/${namespace}/configmaps/${publishedCaName}`;
   const ca = JSON.parse(await kubectl.run('get', '--raw', path, '--request-timeout=20s')).data?.['ca.crt'];

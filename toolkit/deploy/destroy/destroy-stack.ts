@@ -14,10 +14,10 @@ import { readRecord } from '../../../synth/record';
 import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
 import { synthesizeApp } from '../../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn, hasAssumed } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
 import { connect } from '../../clients/vault-connection';
-import { confirmByTyping } from '../../confirm';
 import { ApplyRecords } from '../../review/plan/apply-records';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
@@ -45,8 +45,8 @@ export async function destroyStack(name: string, part: string, { yes }: { readon
   const declared = stacks.find((one) => one.name === full);
   const recorded = Object.keys(readRecord(project.root).environments[name] ?? {});
   await terraformVersion();
-  const { arn } = await callerIn(environment);
-  const { state } = await storedState(environment, full);
+  const { arn } = await callerIn(ambient(environment));
+  const { state } = await storedState(ambient(environment), full);
   if (!state && !declared && !recorded.includes(part)) {
     const known = [...new Set([...stacks.map((one) => one.part), ...recorded])].filter(
       (one) => !coreParts.includes(one),
@@ -71,7 +71,7 @@ export async function destroyStack(name: string, part: string, { yes }: { readon
     // A plan shows that the caller can lock the state, and reaches the cluster. Vault may have lost mounts in an interrupted run.
     const outside = objects.filter(({ provider }) => provider !== 'vault').map(({ address }) => `-target=${address}`);
     console.error(`Checking that ${full} can be destroyed`);
-    const planned = await runStacks([stack], 'destroy', async (terraform) => {
+    const planned = await runStacks(ambient(), [stack], 'destroy', async (terraform) => {
       await terraform.init(stack);
       await terraform.tryPlan(stack, ...(outside.length > 0 ? outside : ['-refresh=false']));
       return undefined;
@@ -82,7 +82,7 @@ export async function destroyStack(name: string, part: string, { yes }: { readon
 
     await new ApplyRecords(environment, stacks).applying(stack, undefined, async () => {
       await removal?.run((line) => console.error(line));
-      const done = await runStacks([stack], 'destroy', async (terraform) => {
+      const done = await runStacks(ambient(), [stack], 'destroy', async (terraform) => {
         await terraform.forget(stack, removal?.deleted.map(({ address }) => address) ?? []);
         await terraform.apply(stack);
         return undefined;

@@ -7,9 +7,9 @@ import { loadProject } from '../../../synth/load-project';
 import { defaultOutdir } from '../../../synth/outdir';
 import { environmentNamed } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn, hasAssumed } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
-import { confirmByTyping } from '../../confirm';
 import { save } from '../../operate/snapshot/snapshot';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
@@ -37,7 +37,7 @@ export async function destroy(name: string, { yes }: DestroyOptions): Promise<vo
     );
   }
   await terraformVersion();
-  const { arn } = await callerIn(environment);
+  const { arn } = await callerIn(ambient(environment));
   refuseOthers(environment, arn);
   await refuseWhileNeeded(name, environments);
 
@@ -90,7 +90,7 @@ async function destroyStacks(
   isDeleted: (address: string) => boolean,
 ): Promise<void> {
   const addressesOf = new Map(deployed.map(({ stack, addresses }) => [stack, addresses]));
-  const done = await runStacks([...addressesOf.keys()], 'destroy', async (terraform, stack, progress) => {
+  const done = await runStacks(ambient(), [...addressesOf.keys()], 'destroy', async (terraform, stack, progress) => {
     const addresses = addressesOf.get(stack)!;
     await deleteLoadBalancers(environment, { stack, addresses });
     await releaseObjects(environment, { stack, addresses });
@@ -120,7 +120,7 @@ function refuseOthers({ name, production, seal, logins }: Environment, caller: s
 /** @throws UserError if another environment needs the replica of this environment's unseal key. */
 async function refuseWhileNeeded(name: string, environments: readonly Environment[]): Promise<void> {
   for (const other of environments.filter(({ existing, seal }) => seal.replicaOf === name && !existing.sealKey)) {
-    const { bucketExists, state } = await storedState(other, `${other.name}-bootstrap`);
+    const { bucketExists, state } = await storedState(ambient(other), `${other.name}-bootstrap`);
     if (other.existing.stateBucket ? !state : !bucketExists) continue;
     throw new UserError(
       `'${other.name}' unseals its Vault with a replica of the key of '${name}'. Destroy '${other.name}' first.`,
@@ -133,7 +133,7 @@ async function deployedStacks(
   stacks: readonly SynthesizedStack[],
 ): Promise<readonly Deployed[]> {
   const all = stacks.map(async (stack) => {
-    const { state } = await storedState(environment, stack.name);
+    const { state } = await storedState(ambient(environment), stack.name);
     const managed = state?.resources.filter(({ mode, instances }) => mode === 'managed' && instances.length > 0) ?? [];
     return { stack, addresses: managed.map(({ type, name }) => `${type}.${name}`) };
   });

@@ -2,6 +2,7 @@ import type { Environment } from '../../../config/environment';
 import { argoCd } from '../../../constructs/platform/argo-cd';
 import { UserError } from '../../../constructs/user-error';
 import { blocks } from '../../../synth/terraform-json';
+import { ambient } from '../../ambient';
 import { findCluster, logInToCluster } from '../../clients/kubectl';
 import { counted } from '../../text';
 import type { Deployed } from './kept';
@@ -21,8 +22,8 @@ export async function deletedResources(
 ): Promise<(address: string) => boolean> {
   const { cluster } = environment.existing;
   const hasObjects = deployed.some(({ addresses }) => addresses.some(isInCluster));
-  if (!cluster || !hasObjects || !(await findCluster(environment))) return isAws;
-  await logInToCluster(environment)
+  if (!cluster || !hasObjects || !(await findCluster(ambient(environment)))) return isAws;
+  await logInToCluster(ambient(environment))
     .then((kubectl) => kubectl.run('auth', 'can-i', 'delete', 'namespaces', '--request-timeout=10s'))
     .catch((error: Error) => {
       throw new UserError(
@@ -34,7 +35,8 @@ export async function deletedResources(
 
 /** Deletes objects that only a controller of this stack can let go, while it still runs. Otherwise, their namespaces would never end. */
 export async function releaseObjects(environment: Environment, { stack, addresses }: Deployed): Promise<void> {
-  if (!environment.existing.cluster || !addresses.some(isInCluster) || !(await findCluster(environment))) return;
+  if (!environment.existing.cluster || !addresses.some(isInCluster) || !(await findCluster(ambient(environment))))
+    return;
   const namespaces = stack
     .resources('kubernetes_namespace_v1')
     .filter(({ address }) => addresses.includes(address))
@@ -43,7 +45,7 @@ export async function releaseObjects(environment: Environment, { stack, addresse
     .resources('helm_release')
     .some(({ address, config }) => addresses.includes(address) && config['name'] === argoCd);
   if (namespaces.length === 0 && !hasArgoCd) return;
-  const kubectl = await logInToCluster(environment);
+  const kubectl = await logInToCluster(ambient(environment));
   if (hasArgoCd) await kubectl.run('delete', 'applications.argoproj.io', '--all', '--namespace', argoCd);
   // Each has a load balancer.
   for (const name of namespaces) await kubectl.run('delete', 'ingresses', '--all', '--namespace', name);

@@ -5,6 +5,7 @@ import { clusterName, platform } from '../../../stacks/names';
 import { hasOwnPrometheus } from '../../../stacks/surroundings';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { blocks, refersTo } from '../../../synth/terraform-json';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { counted } from '../../text';
 
@@ -103,7 +104,7 @@ async function lastWrite(region: string, Bucket: string): Promise<Date> {
   let newest = 0;
   try {
     for await (const { Contents = [] } of paginateListObjectsV2(
-      { client: new S3Client(awsAccess({ region })) },
+      { client: new S3Client(awsAccess(ambient({ region }))) },
       { Bucket },
     )) {
       for (const { LastModified } of Contents) newest = Math.max(newest, Number(LastModified));

@@ -1,6 +1,7 @@
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { blocks } from '../../../synth/terraform-json';
+import { ambient } from '../../ambient';
 import { findCluster, kubectlOf } from '../../clients/kubectl';
 import type { Deployed } from './kept';
 
@@ -32,8 +33,8 @@ async function forEachService(
     .filter(
       ({ address, config }) => addresses.includes(address) && blocks(config['spec'])[0]?.['type'] === 'LoadBalancer',
     );
-  if (services.length === 0 || !(await findCluster(environment))) return;
-  const kubectl = await kubectlOf(environment);
+  if (services.length === 0 || !(await findCluster(ambient(environment)))) return;
+  const kubectl = await kubectlOf(ambient(environment));
   for (const { config } of services) {
     const [{ name, namespace } = {}] = blocks(config['metadata']);
     await kubectl.run(

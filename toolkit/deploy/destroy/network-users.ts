@@ -10,6 +10,7 @@ import {
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { nameOf } from '../../../stacks/names';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { type State, storedState } from '../../terraform/state-store';
 import { table } from '../../text';
@@ -35,7 +36,7 @@ const PAUSE_SECONDS = 10;
  * @throws UserError if the VPC has network interfaces or security groups that the stack does not own, or if this machine depends on it.
  */
 export async function refuseWhileInUse(environment: Environment, stack: string): Promise<void> {
-  const { state } = await storedState(environment, stack);
+  const { state } = await storedState(ambient(environment), stack);
   const managed = state?.resources.filter(({ mode }) => mode === 'managed') ?? [];
   const vpc = managed.find(({ type }) => type === 'aws_vpc')?.instances[0]?.attributes?.['id'];
   if (typeof vpc !== 'string') return;
@@ -74,7 +75,7 @@ function idsIn(resources: State['resources']): ReadonlySet<unknown> {
 }
 
 async function usersOf(environment: Environment, vpc: string, owned: ReadonlySet<unknown>): Promise<readonly User[]> {
-  const ec2 = new EC2Client(awsAccess(environment));
+  const ec2 = new EC2Client(awsAccess(ambient(environment)));
   let host = '';
   ec2.middlewareStack.add(
     (next) => (args) => {

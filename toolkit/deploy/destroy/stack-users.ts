@@ -1,6 +1,7 @@
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient } from '../../ambient';
 import { storedState } from '../../terraform/state-store';
 import { isBelow, objectsOf, prefixOf, type StateObject } from './state-objects';
 
@@ -39,7 +40,7 @@ export async function refuseWhileUsed(
   const [uses, queue] = [[] as string[], stacks.filter((one) => one.name !== name && one.part !== 'bootstrap')];
   const work = async () => {
     for (let other = queue.pop(); other; other = queue.pop()) {
-      const use = useOf(other, objectsOf((await storedState(environment, other.name)).state));
+      const use = useOf(other, objectsOf((await storedState(ambient(environment), other.name)).state));
       if (use) uses.push(`  ${other.name} ${use}.`);
     }
   };

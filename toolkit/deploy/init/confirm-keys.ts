@@ -1,5 +1,5 @@
 import { UserError } from '../../../constructs/user-error';
-import { confirmByTyping } from '../../confirm';
+import { confirmByTyping } from '../../ambient';
 import { table } from '../../text';
 import type { Holder } from './holder-keys';
 

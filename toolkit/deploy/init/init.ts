@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path';
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
+import { colour } from '../../../cli/terminal/colour';
 import { ask } from '../../../cli/terminal/prompt';
 import type { Environment } from '../../../config/environment';
 import { refusePlaceholders } from '../../../config/placeholders';
@@ -7,13 +8,14 @@ import { UserError } from '../../../constructs/user-error';
 import { recoveryKeyAlias, recoveryShareName, unsealKeyId } from '../../../stacks/names';
 import { inProject, loadProject } from '../../../synth/load-project';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient } from '../../ambient';
 import { awsAccess, awsAccessAs, awsRefusal, callerIn } from '../../clients/aws';
 import { Child } from '../../clients/process';
 import { Terraform, terraformVersion } from '../../clients/terraform';
 import { VaultClient } from '../../clients/vault';
 import { locate, vaultVariables } from '../../clients/vault-connection';
 import { firstApply, requireOwnVault } from '../../own-vault';
-import { colour, counted, printable, table } from '../../text';
+import { counted, printable, table } from '../../text';
 import { wrongIssuers } from '../preflight/checks/issuers';
 import { holdCeremony, steps } from './ceremony';
 import { confirmKeys, keyTable } from './confirm-keys';
@@ -48,7 +50,7 @@ export async function init(name: string, options: InitOptions): Promise<void> {
   // Without the caller's token, which only the calls that need one get.
   const vault = new VaultClient(address, ca);
   const record = new RecordFile(options.record ?? inProject(`.strongroom/ceremony/${name}.json`));
-  const store = new ShareStore(awsAccessAs(environment, recovery.ceremonyRoleArn));
+  const store = new ShareStore(awsAccessAs(ambient(environment), recovery.ceremonyRoleArn));
   const vaultStack = stacks.find(({ part }) => part === 'vault')!;
   let emptyState = async () => {};
   let foreign: readonly string[] = [];
@@ -61,7 +63,7 @@ export async function init(name: string, options: InitOptions): Promise<void> {
   if (options.startOver && phase !== 'new') {
     throw new UserError(`--start-over is only for a Vault that is not initialized. The Vault of ${name} is.`);
   }
-  const { arn } = await callerIn(environment);
+  const { arn } = await callerIn(ambient(environment));
   const login = findLogin(environment, vaultStack, arn);
   if ('reason' in login && phase !== 'ended' && !options.acceptUnprovenLogin && !record.read()?.login) {
     throw new UserError(
@@ -141,7 +143,7 @@ async function checkHolders(
 async function enabledKey(environment: Environment, KeyId: string): Promise<string> {
   const alias = KeyId.replace(/^alias\//, '');
   const wayOut = alias === KeyId ? 'Correct existing.sealKey.' : 'Apply the seal stack first.';
-  const { KeyMetadata: key } = await new KMSClient(awsAccess(environment))
+  const { KeyMetadata: key } = await new KMSClient(awsAccess(ambient(environment)))
     .send(new DescribeKeyCommand({ KeyId }))
     .catch((error: Error) => {
       if (error.name !== 'NotFoundException') throw awsRefusal(`The KMS key ${alias} cannot be looked up`, error);

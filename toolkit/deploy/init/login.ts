@@ -4,6 +4,7 @@ import { UserError } from '../../../constructs/user-error';
 import { References } from '../../../synth/references';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { type Block, texts } from '../../../synth/terraform-json';
+import { ambient } from '../../ambient';
 import { awsAccess, hasAssumed } from '../../clients/aws';
 import type { VaultClient } from '../../clients/vault';
 import { poll } from '../../poll';
@@ -43,7 +44,7 @@ export function findLogin(
     const allowed = [...new Set(roles.flatMap(({ config }) => rolesIn(config)))];
     return { reason: `${caller} cannot log in as ${wanted.join(' or ')}. Run this as ${allowed.join(' or ')}` };
   }
-  return loginAs(stack, String(found.config['role']), awsAccess(environment));
+  return loginAs(stack, String(found.config['role']), awsAccess(ambient(environment)));
 }
 
 /** The login of a role of Vault that the stack declares, with the AWS credentials of `access`. */

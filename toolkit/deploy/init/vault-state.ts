@@ -2,6 +2,7 @@ import { DeleteObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { stateBucket, stateKey } from '../../../stacks/names';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { stateEncryption, storedState, urlOf, writeState } from '../../terraform/state-store';
 import { counted } from '../../text';
@@ -12,7 +13,7 @@ import { counted } from '../../text';
  * @throws UserError if the caller cannot, or the state is locked.
  */
 export async function proveState(environment: Environment, stack: string): Promise<void> {
-  const s3 = new S3Client(awsAccess(environment));
+  const s3 = new S3Client(awsAccess(ambient(environment)));
   const lock = { Bucket: stateBucket(environment), Key: `${stateKey(environment, stack)}.tflock` };
   const put = new PutObjectCommand({
     ...lock,
@@ -48,7 +49,7 @@ export async function refuseForeignState(
   stack: string,
   startOver = false,
 ): Promise<() => Promise<void>> {
-  const { state } = await storedState(environment, stack);
+  const { state } = await storedState(ambient(environment), stack);
   if (!state || state.resources.length === 0) return async () => {};
   if (!startOver) {
     throw new UserError(
@@ -57,5 +58,5 @@ export async function refuseForeignState(
     );
   }
   const empty = { ...state, serial: state.serial + 1, outputs: {}, resources: [], check_results: null };
-  return () => writeState(environment, stack, { Body: JSON.stringify(empty) });
+  return () => writeState(ambient(environment), stack, { Body: JSON.stringify(empty) });
 }

@@ -1,5 +1,6 @@
 import type { Finding } from '../../../checks/compliance/finding';
-import { colour, counted, paragraph } from '../../text';
+import { colour } from '../../../cli/terminal/colour';
+import { counted, paragraph } from '../../text';
 import type { Result } from './check';
 
 const paint: Readonly<Record<Finding['verdict'], (text: string) => string>> = {

@@ -2,6 +2,7 @@ import { ask, askHidden } from '../../../cli/terminal/prompt';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient } from '../../ambient';
 import { awsAccessAs } from '../../clients/aws';
 import type { VaultClient } from '../../clients/vault';
 import { checkUnsealed, reach } from '../../clients/vault-connection';
@@ -35,7 +36,7 @@ export async function rotate(name: string, options: RotateOptions): Promise<void
   const rotation: ShareRotation = {
     environment: name,
     vault,
-    store: new ShareStore(awsAccessAs(environment, recovery.ceremonyRoleArn)),
+    store: new ShareStore(awsAccessAs(ambient(environment), recovery.ceremonyRoleArn)),
     holders: await readHolders(recovery, keys),
     threshold: recovery.threshold,
     collect: (attempt, which) => {

@@ -3,6 +3,7 @@ import { askHidden } from '../../../cli/terminal/prompt';
 import { UserError } from '../../../constructs/user-error';
 import { recoveryShareName } from '../../../stacks/names';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient } from '../../ambient';
 import { awsAccessAs } from '../../clients/aws';
 import { sha256 } from '../../deploy/init/ceremony';
 import { keyLimit, keysIn } from '../../deploy/init/openpgp-keys';
@@ -43,7 +44,7 @@ export async function verify(name: string, options: VerifyOptions): Promise<void
     return;
   }
   const secret = recoveryShareName(name, holder);
-  const store = new ShareStore(awsAccessAs(environment, found.readerRoleArn));
+  const store = new ShareStore(awsAccessAs(ambient(environment), found.readerRoleArn));
   const stored = await store.read(secret, options.new ? 'AWSPENDING' : 'AWSCURRENT');
   if (sha256(stored.ciphertext) !== stored.version) {
     throw new UserError(`The secret ${secret} was changed: it does not have the share that strongroom wrote.`);

@@ -5,6 +5,7 @@ import { releaseName } from '../../../constructs/vault-server/names';
 import type { VaultValues } from '../../../constructs/vault-server/vault-values';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { texts } from '../../../synth/terraform-json';
+import { ambient } from '../../ambient';
 import { logInToCluster } from '../../clients/kubectl';
 import { storedState } from '../../terraform/state-store';
 import { Servers } from './servers';
@@ -18,7 +19,7 @@ import { resizing, resizingLines } from './size';
 export async function refuseUnprepared(environment: Environment, wanted: readonly SynthesizedStack[]): Promise<void> {
   if (!wanted.some(({ part }) => part === 'cluster' || part === 'vault-server')) return;
   if (!(await changesSize(environment))) return;
-  const servers = new Servers(await logInToCluster(environment), () => {}, 0);
+  const servers = new Servers(await logInToCluster(ambient(environment)), () => {}, 0);
   const statefulSet = await servers.statefulSet();
   if (!statefulSet) return;
   const lines = resizingLines(environment.vault, resizing(environment.vault, statefulSet, await servers.claims()));
@@ -29,7 +30,7 @@ export async function refuseUnprepared(environment: Environment, wanted: readonl
 
 /** Compares with the state, so that other applies need no kubectl. */
 async function changesSize(environment: Environment): Promise<boolean> {
-  const { state } = await storedState(environment, `${environment.name}-vault-server`);
+  const { state } = await storedState(ambient(environment), `${environment.name}-vault-server`);
   const release = state?.resources
     .filter(({ type }) => type === 'helm_release')
     .flatMap(({ instances }) => instances)

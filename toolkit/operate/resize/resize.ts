@@ -1,14 +1,15 @@
+import { colour } from '../../../cli/terminal/colour';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { podNames } from '../../../constructs/vault-server/names';
 import { platform } from '../../../stacks/names';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient, confirmByTyping } from '../../ambient';
 import { type Kubectl, kubectlOf } from '../../clients/kubectl';
 import type { VaultClient } from '../../clients/vault';
 import { locate } from '../../clients/vault-connection';
-import { confirmByTyping } from '../../confirm';
 import { requireOwnVault } from '../../own-vault';
-import { colour, counted } from '../../text';
+import { counted } from '../../text';
 import { VaultPod } from '../roll/pods';
 import { runSnapshotJob } from '../roll/roll';
 import { removeNodes } from './fewer-nodes';
@@ -27,7 +28,7 @@ export async function resize(name: string, { dryRun, yes, limit }: ResizeOptions
   const { environment, stacks } = synthesizeOne(name);
   requireOwnVault(environment, 'Its owner decides its size.');
   const { vault: size } = environment;
-  const kubectl = await kubectlOf(environment);
+  const kubectl = await kubectlOf(ambient(environment));
   const log = (line: string) => console.error(line);
   const servers = new Servers(kubectl, log, Number(limit));
   const statefulSet = await servers.statefulSet();

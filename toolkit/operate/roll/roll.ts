@@ -1,13 +1,15 @@
+import { colour } from '../../../cli/terminal/colour';
 import { versionsOf } from '../../../config/versions-of';
 import { snapshotJobName } from '../../../constructs/snapshots/snapshot-job';
 import { UserError } from '../../../constructs/user-error';
 import { platform } from '../../../stacks/names';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient } from '../../ambient';
 import { type Kubectl, type KubernetesObject, kubectlOf, trueCondition } from '../../clients/kubectl';
 import { locate } from '../../clients/vault-connection';
 import { requireOwnVault } from '../../own-vault';
 import { poll } from '../../poll';
-import { colour, counted } from '../../text';
+import { counted } from '../../text';
 import { findPods } from './pods';
 import { planRestart, rollingRestart } from './rolling-restart';
 
@@ -25,7 +27,7 @@ export async function roll(name: string, { dryRun, limit }: RollOptions): Promis
   requireOwnVault(environment, 'Its owner restarts and upgrades it.');
   const { ca, token } = locate(stacks);
   if (!token) throw new UserError('VAULT_TOKEN is not set. Log in to Vault as operator, and set it to your token.');
-  const kubectl = await kubectlOf(environment);
+  const kubectl = await kubectlOf(ambient(environment));
   const { tag: version } = versionsOf(environment).images.vault;
   const nodes = await findPods({ kubectl, token, version, ...(ca && { ca }) });
   const log = (line: string) => console.error(line);

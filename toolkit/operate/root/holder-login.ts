@@ -2,6 +2,7 @@ import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { shareHolderName } from '../../../policies/names';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient } from '../../ambient';
 import { awsAccessAs } from '../../clients/aws';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
 import { loginAs } from '../../deploy/init/login';
@@ -40,7 +41,7 @@ export async function logInAsHolder(
     );
   }
   const stack = stacks.find(({ part }) => part === 'vault')!;
-  const { path, role, credentials } = loginAs(stack, shareHolderName, awsAccessAs(environment, readerRoleArn));
+  const { path, role, credentials } = loginAs(stack, shareHolderName, awsAccessAs(ambient(environment), readerRoleArn));
   const body = { role, ...(await credentials()) };
   const { auth } = await vault.expect('POST', path, { token: '', body, seconds: 30 }).catch((error) => {
     if (!(error instanceof VaultRefusal)) throw error;

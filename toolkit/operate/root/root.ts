@@ -1,6 +1,7 @@
 import { ask, askHidden } from '../../../cli/terminal/prompt';
 import { UserError } from '../../../constructs/user-error';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient } from '../../ambient';
 import { findProgram, runWithToken } from '../../clients/command';
 import { withoutSignals } from '../../clients/process';
 import type { VaultClient } from '../../clients/vault';
@@ -41,7 +42,7 @@ export async function generate(
       console.error(
         `The command gets a root token with the accessor ${accessor}. It is revoked when the command ends.`,
       );
-      process.exitCode = await runWithToken(path, args, token);
+      process.exitCode = await runWithToken(ambient(), path, args, token);
     } finally {
       await revokeRootToken(vault, token, accessor);
       console.error('The root token is revoked.');

@@ -1,9 +1,10 @@
 import { generate, isConflict } from '../../../checks/compliance/secret-state';
+import { colour } from '../../../cli/terminal/colour';
 import { UserError } from '../../../constructs/user-error';
 import type { KvFields } from '../../../constructs/vault/engines/kv-field';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
-import { colour, counted, table } from '../../text';
+import { counted, table } from '../../text';
 import type { DeclaredSecret, SecretStatus } from './secret-status';
 
 export { type DeclaredSecret, freshness, readStatus, type SecretStatus } from './secret-status';

@@ -2,6 +2,7 @@ import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { unsealKeyId } from '../../../stacks/names';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import type { Content } from '../../clients/content';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
@@ -81,7 +82,7 @@ export async function planRestore(props: RestoreProps): Promise<RestorePlan> {
  */
 export async function checkSealKey(environment: Environment, { sealKeys }: SnapshotFacts): Promise<string> {
   const alias = unsealKeyId(environment, environment.region);
-  const kms = new KMSClient(awsAccess(environment));
+  const kms = new KMSClient(awsAccess(ambient(environment)));
   const { KeyMetadata: key } = await kms.send(new DescribeKeyCommand({ KeyId: alias })).catch((error) => {
     throw awsRefusal(`Cannot read the unseal key ${alias} in ${environment.region}`, error);
   });

@@ -1,8 +1,8 @@
 import { loadProject } from '../../../synth/load-project';
 import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { confirmByTyping } from '../../ambient';
 import { connect } from '../../clients/vault-connection';
-import { confirmByTyping } from '../../confirm';
 import { requireOwnVault } from '../../own-vault';
 import { counted, table } from '../../text';
 import { openSnapshot } from './archive';

@@ -13,6 +13,7 @@ import { pauseAfter } from '../../../checks/retries';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { snapshotBucket } from '../../../stacks/names';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { type Content, chunksOf } from '../../clients/content';
 import { TemporaryFile } from './temporary-file';
@@ -63,7 +64,7 @@ export class SnapshotStore {
       );
     }
     const bucket = snapshotBucket(owner, owner.region === region ? undefined : region);
-    return new SnapshotStore(new S3Client(awsAccess({ region })), bucket, owner.name);
+    return new SnapshotStore(new S3Client(awsAccess(ambient({ region }))), bucket, owner.name);
   }
 
   /** Newest first. */

@@ -1,6 +1,7 @@
 import { ok } from '../../../checks/compliance/finding';
 import { hasCluster } from '../../../config/parts';
 import { synthesizeOne } from '../../../synth/synthesize';
+import { ambient } from '../../ambient';
 import { logInToCluster } from '../../clients/kubectl';
 import type { Result } from '../doctor/check';
 import { type CheckOptions, printResults, runCheck } from '../doctor/doctor';
@@ -26,7 +27,7 @@ export async function verify(name: string, options: CheckOptions): Promise<void>
     ...(environment.backup ? [restore] : []),
     ...(environment.runtimeSecurity ? [shell] : []),
   ];
-  const cluster = new TestCluster(await logInToCluster(environment), environment, stacks);
+  const cluster = new TestCluster(await logInToCluster(ambient(environment)), environment, stacks);
   // An interrupted run leaves objects behind.
   await cluster.cleanUp();
   const results: Result[] = [];

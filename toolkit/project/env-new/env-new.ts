@@ -7,7 +7,7 @@ import { CONSEQUENCES } from '../../../config/schema/sharing';
 import { UserError } from '../../../constructs/user-error';
 import { loadProject } from '../../../synth/load-project';
 import { noteUndeployed } from '../../../synth/undeployed';
-import { confirmByTyping } from '../../confirm';
+import { confirmByTyping } from '../../ambient';
 import { counted, paragraph } from '../../text';
 import { stacksWithoutFindings } from '../draft';
 import { refreshGeneratedFiles } from '../generated/generated-files';

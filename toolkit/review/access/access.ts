@@ -2,6 +2,7 @@ import { Reaches } from '../../../checks/access/page/reaches';
 import { pathsIn } from '../../../checks/access/readers';
 import { type AccessReport, accessReport } from '../../../checks/access/report';
 import { overview, type Readers, readerLines, readersOf, writePage } from '../../../cli/review/access-output';
+import { colour } from '../../../cli/terminal/colour';
 import { suggestion } from '../../../constructs/suggestion';
 import { UserError } from '../../../constructs/user-error';
 import { stacksAt } from '../../../synth/base-branch';
@@ -10,7 +11,7 @@ import { synthesize } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { accessChanges, accessPages } from '../../project/generated/from-stacks';
 import { staleFiles, writeFiles } from '../../project/generated/stale-files';
-import { colour, counted } from '../../text';
+import { counted } from '../../text';
 import { type AccessOptions, checkAccessOptions } from './access-options';
 
 export function access(options: AccessOptions): void {

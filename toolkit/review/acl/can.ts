@@ -1,3 +1,4 @@
+import { colour } from '../../../cli/terminal/colour';
 import { shown } from '../../../constructs/explain';
 import { UserError } from '../../../constructs/user-error';
 import { Acl, type MergedRule, type Request } from '../../../constructs/vault/acl/acl';
@@ -9,7 +10,7 @@ import {
 import { type Explanation, explain } from '../../../constructs/vault/acl/explain';
 import type { Operation } from '../../../constructs/vault/acl/operations';
 import type { Identity } from '../../../constructs/vault/acl/templates';
-import { colour, paragraph, printable } from '../../text';
+import { paragraph, printable } from '../../text';
 import { readPolicy, withDistinctNames } from './policy-file';
 import { checkIdentity, checkJson, checkPath, withPlace } from './request';
 

@@ -1,10 +1,11 @@
 import { resolve } from 'node:path';
+import { colour } from '../../../cli/terminal/colour';
 import { UserError } from '../../../constructs/user-error';
 import type { FindingOf } from '../../../constructs/vault/acl/finding';
 import { groupBy } from '../../../constructs/vault/acl/group-by';
 import { lintNames } from '../../../constructs/vault/acl/lint-names';
 import { review } from '../../../constructs/vault/acl/review';
-import { colour, counted, paragraph, printable } from '../../text';
+import { counted, paragraph, printable } from '../../text';
 import {
   filesBelow,
   isFolder,

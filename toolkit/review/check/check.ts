@@ -1,6 +1,7 @@
 import { refusalsSince } from '../../../checks/changes/refusals';
 import { exceptUndeployed, stillUndeployable } from '../../../checks/changes/undeployed';
 import { checkStacks } from '../../../checks/guardrails/check';
+import { colour } from '../../../cli/terminal/colour';
 import { UserError } from '../../../constructs/user-error';
 import { loadProject } from '../../../synth/load-project';
 import { findProjectRoot } from '../../../synth/project-root';
@@ -9,7 +10,6 @@ import { readRecord } from '../../../synth/record';
 import { synthesize } from '../../../synth/synthesize';
 import { generatedFiles, staleGeneratedFiles } from '../../project/generated/generated-files';
 import { writeFiles } from '../../project/generated/stale-files';
-import { colour } from '../../text';
 import { unapproved } from './approvals';
 import { exitCodeOf, hasMistakes, jsonOf, type Report, textOf } from './report';
 import { typeErrors } from './types';

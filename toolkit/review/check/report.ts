@@ -1,8 +1,9 @@
 import { type Refusal, refusalLines } from '../../../checks/changes/refusal';
 import { findingText, type PlacedFinding } from '../../../checks/guardrails/check';
+import { colour } from '../../../cli/terminal/colour';
 import { accessChanges } from '../../project/generated/from-stacks';
 import type { StaleFile } from '../../project/generated/stale-files';
-import { colour, counted } from '../../text';
+import { counted } from '../../text';
 
 /** What `strongroom check` has found. */
 export interface Report {

@@ -9,6 +9,7 @@ import pLimit from 'p-limit';
 import type { Environment } from '../../../config/environment';
 import { stateBucket, stateFolder, stateKey } from '../../../stacks/names';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { type State, stateEncryption, storedState } from '../../terraform/state-store';
 import { lookedUp } from './looked-up';
@@ -41,7 +42,7 @@ export class ApplyRecords {
     private readonly environment: Environment,
     private readonly stacks: readonly SynthesizedStack[],
   ) {
-    this.s3 = new S3Client(awsAccess(environment));
+    this.s3 = new S3Client(awsAccess(ambient(environment)));
   }
 
   /** Call it before the plan, and after the applies of earlier stacks. @returns nothing if the inputs are unknown */
@@ -147,7 +148,7 @@ export class ApplyRecords {
   }
 
   private stateOf(name: string): Promise<State | undefined> {
-    const reading = this.states.get(name) ?? storedState(this.environment, name).then(({ state }) => state);
+    const reading = this.states.get(name) ?? storedState(ambient(this.environment), name).then(({ state }) => state);
     this.states.set(name, reading);
     return reading;
   }

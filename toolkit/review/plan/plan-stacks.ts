@@ -3,7 +3,8 @@ import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { wavesAmong } from '../../../synth/waves';
-import { logFolder, type Terraform } from '../../clients/terraform';
+import { ambient, logFolder } from '../../ambient';
+import type { Terraform } from '../../clients/terraform';
 import { wayOutOf } from '../../clients/terraform-failure';
 import { runStacks } from '../../terraform/run-stacks';
 import { ApplyRecords, type Inputs } from './apply-records';
@@ -40,7 +41,7 @@ export async function planStacks(
   const outcomes = new Map<string, PlannedStack>();
   const files = new Map<string, Uint8Array>();
   const inputs: Record<string, Inputs | undefined> = {};
-  const done = await runStacks(chosen, 'plan', async (terraform, stack) => {
+  const done = await runStacks(ambient(), chosen, 'plan', async (terraform, stack) => {
     if (saveAs) inputs[stack.name] = await records.get(stack.environment.name)!.inputsOf(stack);
     let failure: UserError | undefined;
     const keep = (file: string) => saveAs && files.set(stack.name, readFileSync(file));

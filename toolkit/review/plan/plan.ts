@@ -5,6 +5,7 @@ import { loadProject } from '../../../synth/load-project';
 import { environmentNamed, synthesize } from '../../../synth/synthesize';
 import type { Synthesis } from '../../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient } from '../../ambient';
 import { callerIn, hasCredentials } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
 import { comment } from './comment';
@@ -48,7 +49,8 @@ export async function plan(names: readonly string[], options: PlanOptions): Prom
   const synthesis = synthesizeFor(names);
   // The stack `bootstrap` has a command of its own. Without credentials, it is compared like the others.
   const deployed = select(names, synthesis, options.base !== undefined);
-  const base = options.base ?? (save || (await hasCredentials()) ? undefined : (since ?? defaultBranch()));
+  const base =
+    options.base ?? (save || (await hasCredentials(ambient().identity)) ? undefined : (since ?? defaultBranch()));
   const { reviewed, exitCode } =
     base === undefined
       ? await planned(deployed, synthesis, affected, commit, since)
@@ -145,7 +147,7 @@ async function planned(
   const old = since === undefined ? undefined : stacksAt(since);
   await terraformVersion();
   const concerned = environments.filter((one) => wanted.some(({ environment }) => environment === one));
-  await Promise.all(concerned.map(callerIn));
+  await Promise.all(concerned.map((environment) => callerIn(ambient(environment))));
   write();
   const { outcomes, leftOut, saved } = await planStacks(concerned, stacks, wanted, { affected, saveAs });
   const left = inSameEnvironments(wanted, stacks);

@@ -5,6 +5,7 @@ import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { planBucket, planKeyArn } from '../../../stacks/names';
 import { terraformProgram } from '../../../synth/terraform-program';
+import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
 import { stateEncryption } from '../../terraform/state-store';
@@ -47,7 +48,7 @@ export async function savePlans(environment: Environment, commit: string, { file
   const object = placeOf(environment, commit);
   const Body = JSON.stringify(saved);
   const put = new PutObjectCommand({ ...object, Body, ...stateEncryption(environment, planKeyArn(environment)) });
-  await new S3Client(awsAccess(environment)).send(put).catch((error: Error) => {
+  await new S3Client(awsAccess(ambient(environment))).send(put).catch((error: Error) => {
     throw awsRefusal(`Cannot save plans in the bucket ${object.Bucket}`, error);
   });
   return digestOf(Body);
@@ -62,7 +63,7 @@ export async function savePlans(environment: Environment, commit: string, { file
 export async function readPlans(environment: Environment, commit: string, digest?: string): Promise<Plans> {
   const object = placeOf(environment, commit);
   const again = `Save and review them again: npx strongroom plan ${environment.name} --save`;
-  const text = await new S3Client(awsAccess(environment))
+  const text = await new S3Client(awsAccess(ambient(environment)))
     .send(new GetObjectCommand(object))
     .then(({ Body }) => Body!.transformToString())
     .catch((error: Error) => {

@@ -1,4 +1,5 @@
-import { colour, paragraph, table } from '../../text';
+import { colour } from '../../../cli/terminal/colour';
+import { paragraph, table } from '../../text';
 import type { Review } from './review';
 import { afterwards, commands, decisions, details, gaps, headline, rows, type Section, where } from './words';
 

@@ -3,7 +3,8 @@ import { basename, join, resolve } from 'node:path';
 import { LeftOut } from '../../../cli/progress';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Block } from '../../../synth/terraform-json';
-import { logFolder, Terraform } from '../../clients/terraform';
+import { logFolder } from '../../ambient';
+import { Terraform } from '../../clients/terraform';
 import { needsDownload } from './run-tool';
 
 /**

@@ -2,8 +2,8 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { LeftOut } from '../../../cli/progress';
 import { UserError } from '../../../constructs/user-error';
+import { logFolder } from '../../ambient';
 import { Child } from '../../clients/process';
-import { logFolder } from '../../clients/terraform';
 import type { MissingTool, Tool } from '../../toolchain/tool';
 
 /** Whether a program failed because it could not download something. @param output Of the program. */

@@ -1,9 +1,11 @@
 import { join } from 'node:path';
 import { checkStacks, findingText, type PlacedFinding } from '../../../checks/guardrails/check';
+import { colour } from '../../../cli/terminal/colour';
 import { loadProject } from '../../../synth/load-project';
 import { environmentNamed, synthesize } from '../../../synth/synthesize';
+import { ambient } from '../../ambient';
 import { writeSynthesizedFiles } from '../../project/generated/generated-files';
-import { colour, counted } from '../../text';
+import { counted } from '../../text';
 import { refuseChanges } from '../refused-changes';
 import { type EnvironmentReport, outcomeOf } from './report';
 import { detailLines, summaryLines } from './text';
@@ -24,7 +26,7 @@ export function synth({ env, details = env !== undefined, json }: SynthOptions):
   const result = checkStacks(synthesis.stacks, project);
   const accepted = result.findings.length === 0;
   if (accepted) {
-    refuseChanges(project, synthesis.stacks);
+    refuseChanges(ambient(), synthesis.stacks);
     writeSynthesizedFiles(project, synthesis.stacks);
     synthesis.write();
   } else process.exitCode = 2;

@@ -1,6 +1,7 @@
 import { builtInWaivers } from '../../../checks/guardrails/built-in-waivers';
+import { colour } from '../../../cli/terminal/colour';
 import type { Waiver } from '../../../config/waiver';
-import { colour, counted, paragraph, table } from '../../text';
+import { counted, paragraph, table } from '../../text';
 import { referenceRegion } from './monthly-cost';
 import type { Outcome } from './report';
 

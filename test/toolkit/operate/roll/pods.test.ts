@@ -1,3 +1,4 @@
+import { caller } from '../../../../cli/caller';
 import { images } from '../../../../config/versions';
 import { Kubectl } from '../../../../toolkit/clients/kubectl';
 import { findPods } from '../../../../toolkit/operate/roll/pods';
@@ -34,7 +35,7 @@ const pod = (uid: string, revision = 'vault-new', running = true, ready = runnin
 
 async function find(answers: Readonly<Record<string, readonly object[] | string>>, startSeconds = 30) {
   fakeKubectl({ 'config view': kubeConfig(ENDPOINT), ...answers });
-  const kubectl = await Kubectl.of('strongroom-prod', ENDPOINT);
+  const kubectl = await Kubectl.of(caller().identity, 'strongroom-prod', ENDPOINT);
   return findPods({ kubectl, token: 'unused', version: tag, startSeconds });
 }
 const STATEFUL_SET = 'get -n vault statefulset vault';

@@ -1,3 +1,4 @@
+import { caller } from '../../../../cli/caller';
 import { Kubectl } from '../../../../toolkit/clients/kubectl';
 import { runSnapshotJob } from '../../../../toolkit/operate/roll/roll';
 import { fakeKubectl, kubeConfig, kubectlCalls } from '../../../cli/fake-kubectl';
@@ -12,7 +13,7 @@ async function run(...states: readonly object[]) {
     '-n vault create job': 'job.batch/created',
     'get -n vault job': states,
   });
-  const kubectl = await Kubectl.of('strongroom-prod', 'https://cluster.example');
+  const kubectl = await Kubectl.of(caller().identity, 'strongroom-prod', 'https://cluster.example');
   return runSnapshotJob(kubectl, (line) => logged.push(line), 0);
 }
 

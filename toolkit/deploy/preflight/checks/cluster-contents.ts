@@ -4,6 +4,7 @@ import { ownLabels, platform } from '../../../../stacks/names';
 import { customResources } from '../../../../synth/custom-resources';
 import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { blocks } from '../../../../synth/terraform-json';
+import { ambient } from '../../../ambient';
 import { type KubernetesObject, kubectlOf } from '../../../clients/kubectl';
 import type { Check } from '../../../operate/doctor/check';
 import { nodes } from '../../../operate/doctor/checks/cluster';
@@ -17,7 +18,7 @@ type Listed = KubernetesObject & {
 };
 
 async function list(environment: Environment, ...what: readonly string[]): Promise<readonly Listed[]> {
-  return (await (await kubectlOf(environment)).get<{ readonly items: readonly Listed[] }>(...what)).items;
+  return (await (await kubectlOf(ambient(environment))).get<{ readonly items: readonly Listed[] }>(...what)).items;
 }
 
 const namesOf = (objects: readonly Listed[]) => objects.map(({ metadata }) => metadata.name);
@@ -78,7 +79,7 @@ const controllers: Check = {
   why: 'A second copy of a controller would compete with the first for the objects of all teams.',
   concerns: inExistingCluster,
   run: async ({ environment, stacks }) => {
-    const kubectl = await kubectlOf(environment);
+    const kubectl = await kubectlOf(ambient(environment));
     const kinds = (await kubectl.run('get', 'customresourcedefinitions', '-o', 'name'))
       .split('\n')
       .map((line) => line.split('/')[1]);

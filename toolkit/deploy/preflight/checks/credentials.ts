@@ -5,6 +5,7 @@ import { failure, ok } from '../../../../checks/compliance/finding';
 import type { Environment } from '../../../../config/environment';
 import { UserError } from '../../../../constructs/user-error';
 import { stateBucket, stateKey } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { callerIn } from '../../../clients/aws';
 import { Terraform, terraformVersion } from '../../../clients/terraform';
 import type { Check } from '../../../operate/doctor/check';
@@ -17,7 +18,7 @@ export const credentials: Check = {
   id: 'terraform-login',
   why: 'Terraform cannot read every kind of login that the AWS CLI can.',
   run: async ({ environment, variables }) => {
-    await Promise.all([callerIn(environment), terraformVersion()]);
+    await Promise.all([callerIn(ambient(environment)), terraformVersion()]);
     const error = await backendError(environment, variables);
     // S3 has answered. Before bootstrap, the bucket does not exist.
     if (error === undefined || /NoSuchBucket|operation error S3: .*StatusCode: 40[34]/.test(error)) {

@@ -7,6 +7,7 @@ import { kubernetesVersions } from '../../../../config/versions';
 import { UserError } from '../../../../constructs/user-error';
 import { ciRoleArns, planGroup } from '../../../../stacks/ci';
 import { clusterName } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import { findCluster } from '../../../clients/kubectl';
 import type { Check } from '../../../operate/doctor/check';
@@ -23,7 +24,7 @@ const fit: Check = {
   concerns: inExistingCluster,
   run: async ({ environment }) => {
     const { cluster, existing, region } = environment;
-    const found = await findCluster(environment);
+    const found = await findCluster(ambient(environment));
     if (!found) return failure(`${region} has no cluster ${clusterName(environment)}`, 'correct existing.cluster.name');
     const { version = '', kubernetesNetworkConfig: services, resourcesVpcConfig: vpc } = found;
     const { vpcId, privateSubnets, intraSubnets = privateSubnets } = existing.network!;
@@ -66,7 +67,7 @@ const identity: Check = {
     const { identity, name } = await requireCluster(environment);
     const issuer = identity?.oidc?.issuer ?? '';
     const arn = `arn:aws:iam::${environment.account}:oidc-provider/${issuer.replace('https://', '')}`;
-    const provider = await new IAMClient(awsAccess(environment))
+    const provider = await new IAMClient(awsAccess(ambient(environment)))
       .send(new GetOpenIDConnectProviderCommand({ OpenIDConnectProviderArn: arn }))
       .catch(unlessMissing(`the identity provider of ${name}`));
     if (provider?.ClientIDList?.includes('sts.amazonaws.com')) return ok(issuer);
@@ -106,7 +107,7 @@ const access: Check = {
         `in the ConfigMap aws-auth, map ${groups.join(', ')}`,
       );
     }
-    const eks = new EKSClient(awsAccess(environment));
+    const eks = new EKSClient(awsAccess(ambient(environment)));
     const lacking = new Map<string, readonly string[]>();
     for (const principalArn of [...apply, ...planners]) {
       const role = { clusterName: name, principalArn };
@@ -144,7 +145,7 @@ const access: Check = {
 export const existingCluster: readonly Check[] = [fit, identity, access];
 
 async function requireCluster(environment: Environment) {
-  const found = await findCluster(environment);
+  const found = await findCluster(ambient(environment));
   if (!found) throw new UserError(`The cluster ${clusterName(environment)} does not exist.`);
   return found;
 }

@@ -3,6 +3,7 @@ import type { Environment } from '../../../../config/environment';
 import { hasCluster } from '../../../../config/parts';
 import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { blocks } from '../../../../synth/terraform-json';
+import { ambient } from '../../../ambient';
 import { findCluster } from '../../../clients/kubectl';
 import { connect, reach } from '../../../clients/vault-connection';
 import type { Check } from '../../../operate/doctor/check';
@@ -71,7 +72,7 @@ const names: Check = {
 
 /** Resources of a stack that neither its state nor an import has. */
 async function toCreate(environment: Environment, stack: SynthesizedStack) {
-  const { state } = await storedState(environment, stack.name);
+  const { state } = await storedState(ambient(environment), stack.name);
   const known = new Set([
     ...(state?.resources ?? []).map(({ type, name }) => `${type}.${name}`),
     ...blocks(stack.json['import']).map(({ to }) => String(to)),
@@ -104,7 +105,7 @@ const kubernetes: Check = {
       .catch((error) => (error.status === 404 ? undefined : Promise.reject(error)));
     const host: string | undefined = config?.data.kubernetes_host;
     if (!host) return failure(`auth/${mount} is not configured`, fix);
-    const endpoint = hasCluster(environment) ? (await findCluster(environment))?.endpoint : undefined;
+    const endpoint = hasCluster(environment) ? (await findCluster(ambient(environment)))?.endpoint : undefined;
     // A Vault inside the cluster has another address for it.
     const isOther =
       endpoint && /\.eks\.amazonaws\.com/.test(host) && !host.toLowerCase().startsWith(endpoint.toLowerCase());

@@ -2,6 +2,7 @@ import { EC2Client, paginateDescribeInstanceTypeOfferings } from '@aws-sdk/clien
 import { failure, ok } from '../../../../checks/compliance/finding';
 import type { Environment } from '../../../../config/environment';
 import { isGraviton } from '../../../../constructs/cluster/architecture';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import type { Check } from '../../../operate/doctor/check';
 
@@ -55,7 +56,7 @@ async function offerings(
 ): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const offered = new Map<string, Set<string>>();
   const pages = paginateDescribeInstanceTypeOfferings(
-    { client: new EC2Client(awsAccess(environment)) },
+    { client: new EC2Client(awsAccess(ambient(environment))) },
     { LocationType: 'availability-zone', Filters: [{ Name: 'instance-type', Values: [...types] }] },
   );
   try {

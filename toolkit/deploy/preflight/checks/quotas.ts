@@ -8,6 +8,7 @@ import type { Environment } from '../../../../config/environment';
 import { vcpusOf } from '../../../../config/schema/instance-types';
 import type { SynthesizedElement } from '../../../../synth/synthesized-stack';
 import { blocks, texts } from '../../../../synth/terraform-json';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import type { Check } from '../../../operate/doctor/check';
 
@@ -47,7 +48,7 @@ async function compare(
   more = 0,
 ): Promise<Finding> {
   const { region } = environment;
-  const client = new ServiceQuotasClient(awsAccess(environment));
+  const client = new ServiceQuotasClient(awsAccess(ambient(environment)));
   const about = { ServiceCode: 'ec2', QuotaCode: quota };
   const answer = await client
     .send(new GetServiceQuotaCommand(about))

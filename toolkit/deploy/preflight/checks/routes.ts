@@ -3,6 +3,7 @@ import { type Finding, ok, warning } from '../../../../checks/compliance/finding
 import type { Environment } from '../../../../config/environment';
 import { isWithin } from '../../../../constructs/network/cidr';
 import { nameOf } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import type { Check } from '../../../operate/doctor/check';
 import { leadsToInternetGateway, VpcReader } from '../existing/vpc-reader';
@@ -45,7 +46,7 @@ async function inExistingVpc(environment: Environment): Promise<Finding> {
 
 /** Ranges that a route table leads to, if it exists. Someone else can have added routes. */
 async function rangesOf(environment: Environment, table: string): Promise<readonly string[]> {
-  const { RouteTables = [] } = await new EC2Client(awsAccess(environment))
+  const { RouteTables = [] } = await new EC2Client(awsAccess(ambient(environment)))
     .send(new DescribeRouteTablesCommand({ Filters: [{ Name: 'tag:Name', Values: [table] }] }))
     .catch((error: Error) => {
       throw awsRefusal(`Cannot read the route table ${table}`, error);

@@ -11,6 +11,7 @@ import { type Finding, failure, warning } from '../../../../checks/compliance/fi
 import type { Environment } from '../../../../config/environment';
 import { ciRoleNames } from '../../../../stacks/ci';
 import { stateBucket, stateFolder, stateKey, stateKeyArn } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import type { Check } from '../../../operate/doctor/check';
 import { keyProblems } from './keys';
@@ -28,7 +29,7 @@ export const bucket: Check = {
 export async function checkBucket(environment: Environment): Promise<Finding> {
   const { account, existing, region } = environment;
   const Bucket = stateBucket(environment);
-  const s3 = new S3Client({ ...awsAccess(environment), followRegionRedirects: true });
+  const s3 = new S3Client({ ...awsAccess(ambient(environment)), followRegionRedirects: true });
   const about = { Bucket, ExpectedBucketOwner: account };
   // S3 reports a missing setting as an error.
   const absent = (error: Error) => {

@@ -2,6 +2,7 @@ import { DescribeKeyCommand, GetKeyPolicyCommand, KMSClient } from '@aws-sdk/cli
 import { type Finding, failure, warning } from '../../../../checks/compliance/finding';
 import { sealPermissions } from '../../../../constructs/seal/seal-permissions';
 import { nameOf, unsealKeyId } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import type { Check } from '../../../operate/doctor/check';
 import { summary } from './problems';
@@ -37,7 +38,7 @@ interface KeyUser extends Pick<Request, 'roleArn' | 'context'> {
 /** Why a key cannot encrypt, or cannot do so for a role. @param ifMissing What to do if there is no such key. */
 export async function keyProblems(KeyId: string, ifMissing: string, user?: KeyUser): Promise<Finding[]> {
   const region = KeyId.split(':')[3]!;
-  const kms = new KMSClient(awsAccess({ region }));
+  const kms = new KMSClient(awsAccess(ambient({ region })));
   const answer = await kms.send(new DescribeKeyCommand({ KeyId })).catch((error: Error) => {
     if (error.name !== 'NotFoundException') throw awsRefusal(`Cannot read the key ${KeyId}`, error);
   });

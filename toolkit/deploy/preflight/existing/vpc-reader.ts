@@ -12,6 +12,7 @@ import {
   type VpcEndpoint,
 } from '@aws-sdk/client-ec2';
 import type { Environment } from '../../../../config/environment';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 
 /** Reads the existing VPC of an environment. If there is no such VPC, all lists are empty. */
@@ -22,7 +23,7 @@ export class VpcReader {
 
   constructor(environment: Environment) {
     this.declared = environment.existing.network!;
-    this.client = new EC2Client(awsAccess(environment));
+    this.client = new EC2Client(awsAccess(ambient(environment)));
     this.inVpc = { Filters: [{ Name: 'vpc-id', Values: [this.declared.vpcId] }] };
   }
 

@@ -1,6 +1,7 @@
 import { GetBucketVersioningCommand, GetObjectCommand, paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import { stateBucket, stateFolder } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal, callerIdentity } from '../../../clients/aws';
 import { counted } from '../../../text';
 import type { Check } from '../check';
@@ -9,7 +10,7 @@ export const account: Check = {
   id: 'account',
   why: 'All commands read and change the account that you are logged in to.',
   run: async ({ environment, variables }) => {
-    const { account, arn } = await callerIdentity(environment);
+    const { account, arn } = await callerIdentity(ambient(environment));
     const { region } = environment;
     if (account !== environment.account) {
       return failure(
@@ -36,7 +37,7 @@ export const state: Check = {
     const Bucket = stateBucket(environment);
     const bootstrap = `run: npx strongroom ${environment.existing.stateBucket ? 'preflight' : 'bootstrap'} ${name}`;
     const Prefix = `${stateFolder(environment)}/`;
-    const client = new S3Client(awsAccess(environment));
+    const client = new S3Client(awsAccess(ambient(environment)));
     try {
       const { Status } = await client.send(new GetBucketVersioningCommand({ Bucket }));
       if (Status !== 'Enabled') {

@@ -2,6 +2,7 @@ import { paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import type { Environment } from '../../../../config/environment';
 import { auditBucket } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import type { Check } from '../check';
 
@@ -31,7 +32,7 @@ async function uploadsOf(environment: Environment, day: Date): Promise<readonly 
   const Prefix = `${environment.name}/${day.toISOString().slice(0, 10).replaceAll('-', '')}/`;
   const found: number[] = [];
   try {
-    const client = new S3Client(awsAccess(environment));
+    const client = new S3Client(awsAccess(ambient(environment)));
     for await (const { Contents = [] } of paginateListObjectsV2({ client }, { Bucket, Prefix })) {
       found.push(...Contents.map(({ LastModified }) => Number(LastModified)));
     }

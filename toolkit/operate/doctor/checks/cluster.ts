@@ -3,6 +3,7 @@ import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import { upgradeNoticeDays } from '../../../../config/versions';
 import { imageOf, versionsOf } from '../../../../config/versions-of';
 import { nameOf, platform } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import { findCluster, type KubernetesObject, kubectlOf, trueCondition } from '../../../clients/kubectl';
 import { chartsOf } from '../../../review/list';
@@ -16,7 +17,7 @@ export const cluster: Check = {
   run: async ({ environment, now }) => {
     const { cluster: given } = environment.existing;
     const deploy = given ? `ask the owner of ${given.name}` : `deploy the stack ${environment.name}-cluster`;
-    const found = await findCluster(environment);
+    const found = await findCluster(ambient(environment));
     if (!found) return failure('the cluster does not exist', deploy);
     const { status, version } = found;
     const { kubernetesVersion } = environment.cluster;
@@ -41,7 +42,7 @@ export const addOns: Check = {
   id: 'add-ons',
   why: 'An add-on that differs from the program was changed by hand, or has not been deployed yet.',
   run: async ({ environment }) => {
-    const eks = new EKSClient(awsAccess(environment));
+    const eks = new EKSClient(awsAccess(ambient(environment)));
     const clusterName = nameOf(environment);
     const expected = Object.entries(versionsOf(environment).kubernetes.addOns);
     const [unhealthy, different]: [string[], string[]] = [[], []];
@@ -71,7 +72,7 @@ export const nodes: Check = {
   run: async ({ environment }) => {
     const { existing, network, vault } = environment;
     const selector = existing.cluster?.dedicatedNodes === false ? [] : ['-l', 'dedicated=vault'];
-    const kubectl = await kubectlOf(environment);
+    const kubectl = await kubectlOf(ambient(environment));
     const { items } = await kubectl.get<NodeList>('nodes', ...selector);
     const ready = items.filter((node) => !node.spec.unschedulable && trueCondition(node, 'Ready'));
     const counts = network.availabilityZones.map((zone) => {
@@ -107,7 +108,7 @@ export const volumes: Check = {
   id: 'volumes',
   why: 'A volume stays when its claim is deleted. AWS bills it, and it contains old data of Vault.',
   run: async ({ environment }) => {
-    const kubectl = await kubectlOf(environment);
+    const kubectl = await kubectlOf(ambient(environment));
     const all = await kubectl.get<VolumeList>('persistentvolumes');
     const items = all.items.filter(
       ({ spec }) => !environment.existing.cluster || spec.storageClassName === platform.storageClass,
@@ -135,7 +136,7 @@ export const releases: Check = {
   id: 'releases',
   why: 'A chart or image that differs from the program was changed by hand, or has not been deployed yet.',
   run: async ({ environment, stacks }) => {
-    const kubectl = await kubectlOf(environment);
+    const kubectl = await kubectlOf(ambient(environment));
     const workloads = await kubectl.get<WorkloadList>('deployments,statefulsets,services', '--all-namespaces');
     // Charts label the object, its pods, or both.
     const labels = workloads.items.flatMap(({ metadata, spec }) =>

@@ -3,6 +3,7 @@ import { DescribeSecretCommand, SecretsManagerClient } from '@aws-sdk/client-sec
 import { type Finding, failure, ok, warning } from '../../../../checks/compliance/finding';
 import type { Environment } from '../../../../config/environment';
 import { recoveryKeyAlias, recoveryShareName, unsealKeyId } from '../../../../stacks/names';
+import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import { counted } from '../../../text';
 import { type Check, dateOf } from '../check';
@@ -27,7 +28,7 @@ async function keyIn(environment: Environment, region: string): Promise<Finding>
   const KeyId = unsealKeyId(environment, region);
   const alias = KeyId.replace(/^alias\//, '');
   const exists = environment.existing.sealKey !== undefined;
-  const kms = new KMSClient(awsAccess({ region }));
+  const kms = new KMSClient(awsAccess(ambient({ region })));
   const answer = await kms.send(new DescribeKeyCommand({ KeyId })).catch((error: Error) => {
     if (error.name === 'NotFoundException') return undefined;
     throw awsRefusal(`Cannot read the key ${alias}`, error);
@@ -55,7 +56,7 @@ export const recoveryShareCopies: Check = {
     const { recovery, seal, name } = environment;
     const region = seal.recoveryRegion;
     if (!recovery || !region) return ok('not configured');
-    const secrets = new SecretsManagerClient(awsAccess(environment));
+    const secrets = new SecretsManagerClient(awsAccess(ambient(environment)));
     const copies = await Promise.all(
       Object.keys(recovery.holders).map(async (holder) => {
         const SecretId = recoveryShareName(name, holder);
