@@ -66,7 +66,9 @@ const refusedIn = (text: string) =>
 
 test('no tracked manifest has a Secret with data, or a version that External Secrets no longer serves', () => {
   // Templates of pipelines are YAML only when they are filled in.
-  const manifests = files.filter((file) => /\.ya?ml$/.test(file) && !file.startsWith('toolkit/project/templates/pipelines/'));
+  const manifests = files.filter(
+    (file) => /\.ya?ml$/.test(file) && !file.startsWith('toolkit/project/templates/pipelines/'),
+  );
   expect(manifests.some((file) => file.startsWith('manifests/'))).toBe(true);
   const refused = manifests.flatMap((file) =>
     refusedIn(readFileSync(join(root, file), 'utf8')).map((object) => `${file}: ${object}`),

@@ -1,13 +1,20 @@
-import { type Contents, contentsOf, fillVault, issueCertificate, overwrite, refuseDifferences } from '../e2e/vault-contents';
-import { type Drill, repeated } from './drill';
-import { type Say } from '../e2e/results';
-import { type SnapshotStore } from '../../toolkit/operate/snapshot/store';
-import { type World } from './world';
+import { rejects } from 'node:assert/strict';
 import { VaultClient } from '../../toolkit/clients/vault';
 import { planRestore, readCanary, restore, saveSnapshot } from '../../toolkit/operate/snapshot/restore';
-import { rejects } from 'node:assert/strict';
+import type { SnapshotStore } from '../../toolkit/operate/snapshot/store';
+import type { Say } from '../e2e/results';
+import {
+  type Contents,
+  contentsOf,
+  fillVault,
+  issueCertificate,
+  overwrite,
+  refuseDifferences,
+} from '../e2e/vault-contents';
 import { sampleSize } from '../sample';
+import { type Drill, repeated } from './drill';
 import { snapshotBucket } from './snapshot-bucket';
+import type { World } from './world';
 
 const SECRETS = 10_000;
 

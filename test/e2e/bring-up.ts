@@ -1,23 +1,23 @@
-import { type AccountRun } from './account-run';
-import { type ListrTask } from 'listr2';
-import { type Results, type Say, Skip } from './results';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
+import type { ListrTask } from 'listr2';
 import { Eks } from '../../region/eks';
-import { Moto, s3ControlVariables, useAws } from '../servers/moto';
+import { findMoto, findVault } from '../../region/tools';
+import { unsealKeyAlias } from '../../stacks/names';
+import { steps as ceremonySteps, holdCeremony } from '../../toolkit/deploy/init/ceremony';
 import { RecordFile } from '../../toolkit/deploy/init/record';
 import { ShareStore } from '../../toolkit/deploy/init/share-store';
-import { VaultNodes } from '../servers/vault-nodes';
-import { awsAccess } from '../context';
-import { findMoto, findVault } from '../../region/tools';
 import { findTerraform } from '../../toolkit/toolchain/terraform-tool';
-import { holdCeremony, steps as ceremonySteps } from '../../toolkit/deploy/init/ceremony';
-import { join } from 'node:path';
-import { makeHolders } from './holders';
-import { readVault } from '../servers/vault-config';
+import { awsAccess } from '../context';
 import { sampleOf } from '../sample';
+import { Moto, s3ControlVariables, useAws } from '../servers/moto';
+import { readVault } from '../servers/vault-config';
+import { VaultNodes } from '../servers/vault-nodes';
+import type { AccountRun } from './account-run';
 import { strongroom } from './commands';
-import { unsealKeyAlias } from '../../stacks/names';
-import { writeFileSync } from 'node:fs';
+import { makeHolders } from './holders';
+import { type Results, type Say, Skip } from './results';
 
 export function findTools(run: AccountRun, results: Results): ListrTask[] {
   const finders = { terraform: findTerraform, vault: findVault, moto: findMoto };

@@ -1,15 +1,15 @@
-import { type Block } from '../../synth/terraform-json';
-import { type Results } from './results';
-import { type Written } from '../../toolkit/review/scan/written';
-import { SynthesizedStack } from '../../synth/synthesized-stack';
-import { dump } from 'js-yaml';
-import { join, resolve } from 'node:path';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { dump } from 'js-yaml';
 import { providers } from '../../config/versions';
-import { runFolder } from './run-folder';
-import { sampleOf } from '../sample';
-import { scans as pipelineScans } from '../../toolkit/review/scan/scans';
 import { synthesize } from '../../synth/synthesize';
+import { SynthesizedStack } from '../../synth/synthesized-stack';
+import type { Block } from '../../synth/terraform-json';
+import { scans as pipelineScans } from '../../toolkit/review/scan/scans';
+import type { Written } from '../../toolkit/review/scan/written';
+import { sampleOf } from '../sample';
+import type { Results } from './results';
+import { runFolder } from './run-folder';
 
 /** The scans of a pipeline accept the stacks of the example project, and each finds a planted fault. */
 export async function checkScans(results: Results): Promise<void> {

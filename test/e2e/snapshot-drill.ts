@@ -1,18 +1,29 @@
-import { type AccountRun } from './account-run';
-import { type ListedSnapshot, type StoredSnapshot, SnapshotStore, beforeRestore } from '../../toolkit/operate/snapshot/store';
-import { type ListrTask } from 'listr2';
-import { type Results, Skip } from './results';
-import { CreateBucketCommand, DeleteBucketPolicyCommand, DeleteObjectCommand, ListObjectVersionsCommand, S3Client } from '@aws-sdk/client-s3';
-import { DisableKeyCommand, EnableKeyCommand, KMSClient } from '@aws-sdk/client-kms';
-import { VaultClient } from '../../toolkit/clients/vault';
-import { awsAccess } from '../context';
 import { buffer } from 'node:stream/consumers';
-import { chunksOf } from '../../toolkit/clients/content';
-import { fillVault, overwrite, readValue } from './vault-contents';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { openSnapshot } from '../../toolkit/operate/snapshot/archive';
-import { planRestore, readCanary, restore, saveSnapshot } from '../../toolkit/operate/snapshot/restore';
+import { DisableKeyCommand, EnableKeyCommand, KMSClient } from '@aws-sdk/client-kms';
+import {
+  CreateBucketCommand,
+  DeleteBucketPolicyCommand,
+  DeleteObjectCommand,
+  ListObjectVersionsCommand,
+  S3Client,
+} from '@aws-sdk/client-s3';
+import type { ListrTask } from 'listr2';
 import { unsealKeyAlias } from '../../stacks/names';
+import { chunksOf } from '../../toolkit/clients/content';
+import { VaultClient } from '../../toolkit/clients/vault';
+import { openSnapshot } from '../../toolkit/operate/snapshot/archive';
+import { planRestore, restore, saveSnapshot } from '../../toolkit/operate/snapshot/restore';
+import {
+  beforeRestore,
+  type ListedSnapshot,
+  SnapshotStore,
+  type StoredSnapshot,
+} from '../../toolkit/operate/snapshot/store';
+import { awsAccess } from '../context';
+import type { AccountRun } from './account-run';
+import { type Results, Skip } from './results';
+import { fillVault, overwrite, readValue } from './vault-contents';
 
 /** Static secrets that the drill writes. */
 const COUNT = 500;

@@ -1,14 +1,14 @@
-import { type AccessPrincipal, principalsOf } from '../../../checks/access/principals';
-import { type ListrTask } from 'listr2';
-import { type Logins } from './logins';
-import { type Method } from '../../../toolkit/clients/vault';
-import { type Person, people as personas } from '../../../policies/names';
-import { type RegionRun } from './region-run';
-import { type Results } from '../results';
-import { type VaultSession } from '../vault-session';
-import { RootGeneration } from '../../../toolkit/operate/root/root-token';
 import { isDeepStrictEqual } from 'node:util';
+import type { ListrTask } from 'listr2';
+import { type AccessPrincipal, principalsOf } from '../../../checks/access/principals';
+import { type Person, people as personas } from '../../../policies/names';
+import type { Method } from '../../../toolkit/clients/vault';
+import { RootGeneration } from '../../../toolkit/operate/root/root-token';
 import { isNobody } from '../kubernetes-logins';
+import type { Results } from '../results';
+import type { VaultSession } from '../vault-session';
+import type { Logins } from './logins';
+import type { RegionRun } from './region-run';
 
 type Asks = readonly [method: 'GET' | 'LIST', path: string];
 

@@ -1,12 +1,11 @@
-import { type PolicyRule } from '../../../constructs/vault/acl/rule';
-import { type VaultContents, denial } from '../../../checks/access/live/contents';
-import { PolicyDocument } from '../../../constructs/vault/acl/policy-document';
+import { denial, type VaultContents } from '../../../checks/access/live/contents';
 import { UserError } from '../../../constructs/user-error';
-import { authKinds } from '../../constructs/vault/internal/kinds/index';
-import { authMethods } from '../../../checks/access/live/auth-methods';
+import { PolicyDocument } from '../../../constructs/vault/acl/policy-document';
+import type { PolicyRule } from '../../../constructs/vault/acl/rule';
+import { authKinds } from '../../../constructs/vault/internal/kinds/index';
 import { authRules, commonRules } from '../../review/live/least-policy';
-import { engineRules } from './read-engine';
 import { printable } from '../../text';
+import { engineRules } from './read-engine';
 
 const heading = 'For strongroom import of';
 

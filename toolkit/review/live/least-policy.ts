@@ -1,11 +1,10 @@
-import { type LiveMount } from '../../../checks/access/live/contents';
-import { type LiveVault } from './connection';
-import { type PolicyRule } from '../../../constructs/vault/acl/rule';
+import type { LiveMount } from '../../../checks/access/live/contents';
 import { PolicyDocument } from '../../../constructs/vault/acl/policy-document';
-import { Reader } from './reader';
-import { authKind, isDescribedAuthType } from '../../constructs/vault/internal/kinds/lookup';
-import { authMethods } from '../../../checks/access/live/auth-methods';
+import type { PolicyRule } from '../../../constructs/vault/acl/rule';
+import { authKind, isDescribedAuthType } from '../../../constructs/vault/internal/kinds/lookup';
+import type { LiveVault } from './connection';
 import { childrenOf, readMounts } from './read-vault';
+import { Reader } from './reader';
 
 /** Returns the smallest policy that `readVault` needs for this Vault. It is not complete if the token cannot read the `unknown` paths. */
 export async function leastPolicy(

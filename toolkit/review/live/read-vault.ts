@@ -1,8 +1,15 @@
-import { type Data, type LiveAlias, type LiveAuth, type LiveEntity, type LiveGroup, type LiveMount, type VaultContents } from '../../../checks/access/live/contents';
-import { type LiveVault } from './connection';
+import type {
+  Data,
+  LiveAlias,
+  LiveAuth,
+  LiveEntity,
+  LiveGroup,
+  LiveMount,
+  VaultContents,
+} from '../../../checks/access/live/contents';
+import { authKind, isDescribedAuthType } from '../../../constructs/vault/internal/kinds/lookup';
+import type { LiveVault } from './connection';
 import { type OnProgress, Reader } from './reader';
-import { authKind, isDescribedAuthType } from '../../constructs/vault/internal/kinds/lookup';
-import { authMethods } from '../../../checks/access/live/auth-methods';
 
 /**
  * Reads the configuration of the client's namespace and its descendants. It reads no value of a secret, and writes nothing.

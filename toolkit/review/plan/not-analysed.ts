@@ -1,16 +1,15 @@
-import { type Plan, type ResourceChange } from '../../clients/terraform';
-import { type SynthesizedElement, type SynthesizedStack } from '../../../synth/synthesized-stack';
-import { changedAttributes } from './changed-resource';
-import { groupBy } from '../../../constructs/vault/acl/group-by';
 import { isDeepStrictEqual } from 'node:util';
-import { isDeliveries } from '../../../checks/owners/namespaces';
 import { isHarmlessEndpoint } from '../../../checks/guardrails/rules/generic-endpoints';
-import { isNew } from './planned-stack';
-import { leaves } from '../../../synth/terraform-json';
-import { objectsOf, printsItsValues } from '../../../checks/owners/kubernetes-objects';
 import { statements } from '../../../checks/guardrails/rules/policy-statements';
-import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
-import { vaultTypes } from '../../../checks/owners/vault-types';
+import { objectsOf, printsItsValues } from '../../../checks/owners/kubernetes-objects';
+import { isDeliveries } from '../../../checks/owners/namespaces';
+import { groupBy } from '../../../constructs/vault/acl/group-by';
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
+import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
+import { leaves } from '../../../synth/terraform-json';
+import type { Plan, ResourceChange } from '../../clients/terraform';
+import { changedAttributes } from './changed-resource';
+import { isNew } from './planned-stack';
 
 type Found = readonly [environment: string, subject: string, text: string];
 
