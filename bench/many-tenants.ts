@@ -10,7 +10,6 @@ import { KvEngine } from '../constructs/vault/engines/kv-engine';
 import { random, writtenAt } from '../constructs/vault/engines/kv-field';
 import { Workload } from '../constructs/vault/workload';
 import { addStacks } from '../stacks/environment-stacks';
-import { TenantStack } from '../stacks/tenant-stack';
 import { loadProject } from '../synth/load-project';
 import { synthesizeApp } from '../synth/synthesize-app';
 
@@ -56,10 +55,9 @@ const environment = project.environments.find(({ name }) => name === 'prod')!;
 const { stacks, write } = synthesizeApp(
   [environment],
   (app) => {
-    addStacks(app, environment, project);
-    for (let index = 0; index < Number(process.argv[2]); index += 1) {
-      new TenantStack(app, environment, `tenant-${index}`, tenant(`team-${index}`));
-    }
+    const names = Array.from({ length: Number(process.argv[2]) }, (_, index) => `team-${index}`);
+    const tenants = { ...project.tenants, ...Object.fromEntries(names.map((name) => [name, tenant(name)])) };
+    addStacks(app, { ...environment, tenants: [...environment.tenants, ...names] }, { ...project, tenants });
   },
   outdir,
 );

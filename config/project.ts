@@ -22,7 +22,15 @@ export interface Project extends Omit<Required<ProjectConfig>, 'organization' | 
   readonly environments: readonly Environment[];
   /** The environments as the project wrote them, in the same order. */
   readonly inputs: ProjectConfig['environments'];
+  /** Mounts that the policies of CI still cover. @default - those in addresses.json */
+  readonly removedMounts?: RemovedMounts;
 }
+
+/** Types of mounts by their paths, such as `shop/kv` or `auth/approle`. */
+export type MountTypes = Readonly<Record<string, string>>;
+
+/** By environment. */
+export type RemovedMounts = Readonly<Record<string, MountTypes>>;
 
 const callable = (what: string) =>
   z.custom((value) => typeof value === 'function', { error: ({ input }) => `Give ${what}, not ${shown(input)}.` });

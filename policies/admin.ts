@@ -1,15 +1,15 @@
 import type { Construct } from 'constructs';
 import type { Principal } from '../constructs/vault/principal';
-import type { MountFolders } from './mounts';
+import type { MountAccess } from './mounts';
 import { principalWith } from './path-rules';
-import { readsConfiguration, readsHealth } from './reads-configuration';
+import { readsConfiguration, readsHealth, readsMounts } from './reads-configuration';
 
 /**
  * Administers the server, without access to secrets. Settings that could give such access (policies, roles, mounts, identities, tokens
  * for others) change only with a reviewed pull request, or with {@link breakGlass}.
  */
-export function admin(scope: Construct, folders: MountFolders): Principal {
-  return principalWith(scope, 'admin', readsHealth, readsConfiguration(folders), {
+export function admin(scope: Construct, mounts: MountAccess): Principal {
+  const principal = principalWith(scope, 'admin', readsHealth, readsConfiguration, {
     'sys/leases': ['read', 'sudo'],
     'sys/leases/count': ['read'],
     'sys/leases/lookup': ['update'],
@@ -37,4 +37,6 @@ export function admin(scope: Construct, folders: MountFolders): Principal {
     'sys/version-history': ['list'],
     'sys/internal/counters/*': ['read'],
   });
+  mounts.grant(principal, ...readsMounts);
+  return principal;
 }

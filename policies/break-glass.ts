@@ -1,9 +1,7 @@
 import type { Construct } from 'constructs';
 import type { Principal } from '../constructs/vault/principal';
-import { inEngines, type MountFolders } from './mounts';
+import { inEngines, type MountAccess } from './mounts';
 import { principalWith } from './path-rules';
-import { readsEngines, readsMetadata } from './reads-configuration';
-import { writesEngines } from './writes-engines';
 
 const EVERYTHING = ['create', 'read', 'update', 'delete', 'list', 'sudo'] as const;
 
@@ -17,23 +15,18 @@ const EVERYTHING = ['create', 'read', 'update', 'delete', 'list', 'sudo'] as con
  *
  * The policy has no access to secrets. It could give itself access, because it can write policies.
  */
-export function breakGlass(scope: Construct, folders: MountFolders): Principal {
-  const principal = principalWith(
-    scope,
-    'break-glass',
-    { 'sys/*': EVERYTHING, 'auth/*': EVERYTHING, 'identity/*': EVERYTHING },
-    readsEngines(folders),
-    readsMetadata(folders),
-    writesEngines(folders),
-    inEngines(folders, {
-      'config/+': ['delete'],
-      'metadata/*': ['delete'],
-      'keys/+': ['delete'],
-      'issuer/+': ['delete'],
-      'key/+': ['delete'],
-      // After a restore, Vault has old passwords of static roles. `list` is there as for `rotate-root/+`.
-      'rotate-role/+': ['update', 'list'],
-    }),
+export function breakGlass(scope: Construct, mounts: MountAccess): Principal {
+  const principal = principalWith(scope, 'break-glass', {
+    'sys/*': EVERYTHING,
+    'auth/*': EVERYTHING,
+    'identity/*': EVERYTHING,
+  });
+  mounts.grantForTerraform(
+    principal,
+    inEngines('read'),
+    inEngines('metadata'),
+    inEngines('write'),
+    inEngines('repair'),
   );
   // `sys/raw` returns secrets as Vault stores them, if a server ever enables it.
   for (const path of ['sys/raw', 'sys/raw/*']) principal.deny(scope, path);

@@ -1,10 +1,10 @@
 import type { Construct } from 'constructs';
+import type { PathRules } from '../constructs/vault/internal/kinds/paths';
 import type { Principal } from '../constructs/vault/principal';
-import { inAuthMethods, type MountFolders } from './mounts';
-import { type PathRules, principalWith } from './path-rules';
-import { readsConfiguration, readsMetadata } from './reads-configuration';
+import { inEngines, type MountAccess, writesAuthMethods } from './mounts';
+import { principalWith } from './path-rules';
+import { readsConfiguration, readsMounts } from './reads-configuration';
 import { runsTerraform } from './runs-terraform';
-import { writesEngines } from './writes-engines';
 
 /**
  * Applies every stack: creates and changes everything that Terraform manages.
@@ -16,15 +16,9 @@ import { writesEngines } from './writes-engines';
  *
  * @param ownsServer Whether it also configures audit devices, quotas, Raft and headers. @default true
  */
-export function ciApply(scope: Construct, folders: MountFolders, ownsServer = true): Principal {
-  const principal = principalWith(
-    scope,
-    'ci-apply',
-    readsConfiguration(folders),
-    readsMetadata(folders),
-    ownsServer ? writes(folders) : withoutServer(writes(folders)),
-    writesEngines(folders),
-  );
+export function ciApply(scope: Construct, mounts: MountAccess, ownsServer = true): Principal {
+  const principal = principalWith(scope, 'ci-apply', readsConfiguration, ownsServer ? writes : withoutServer(writes));
+  mounts.grantForTerraform(principal, ...readsMounts, inEngines('metadata'), inEngines('write'), writesAuthMethods);
   runsTerraform(principal);
   return principal;
 }
@@ -32,7 +26,7 @@ export function ciApply(scope: Construct, folders: MountFolders, ownsServer = tr
 const withoutServer = (rules: PathRules): PathRules =>
   Object.fromEntries(Object.entries(rules).filter(([path]) => !/^sys\/(audit|config|quotas|storage)\//.test(path)));
 
-const writes = (folders: MountFolders): PathRules => ({
+const writes: PathRules = {
   'sys/mounts/*': ['update'],
   'sys/mounts/auth/*': ['update'],
   'sys/auth/*': ['update'],
@@ -52,10 +46,4 @@ const writes = (folders: MountFolders): PathRules => ({
   'identity/entity/id/*': ['update', 'delete'],
   'identity/entity-alias': ['update'],
   'identity/entity-alias/id/*': ['update', 'delete'],
-  ...inAuthMethods(folders, {
-    config: ['create', 'update'],
-    'config/+': ['create', 'update'],
-    'role/+': ['create', 'update', 'delete'],
-    'map/teams/+': ['create', 'update', 'delete'],
-  }),
-});
+};

@@ -1,9 +1,6 @@
 import type { Construct } from 'constructs';
-import type { Capability } from '../constructs/vault/acl/policy-document';
+import type { PathRules } from '../constructs/vault/internal/kinds/paths';
 import { Principal } from '../constructs/vault/principal';
-
-/** Capabilities by path, for paths that do not belong to a construct with `grant…` methods. */
-export type PathRules = Readonly<Record<string, readonly Capability[]>>;
 
 /** Creates a principal with the rules of all `tables`. */
 export function principalWith(scope: Construct, name: string, ...tables: readonly PathRules[]): Principal {

@@ -1,5 +1,5 @@
-import { inAuthMethods, inEngines, type MountFolders } from './mounts';
-import type { PathRules } from './path-rules';
+import type { PathRules } from '../constructs/vault/internal/kinds/paths';
+import { inEngines, type MountRules, readsAuthSettings, readsRoles } from './mounts';
 
 /** Reads the health of Vault. */
 export const readsHealth: PathRules = {
@@ -10,16 +10,8 @@ export const readsHealth: PathRules = {
   'sys/storage/raft/autopilot/state': ['read'],
 };
 
-/** Reads names, owners, ages and labels of secrets, but no values. */
-export const readsMetadata = (folders: MountFolders): PathRules =>
-  inEngines(folders, { 'metadata/*': ['read', 'list'] });
-
-/** Reads the names of the fields of secrets, but no values. */
-export const readsFieldNames = (folders: MountFolders): PathRules =>
-  inEngines(folders, { 'subkeys/*': ['read', 'list'] });
-
 /** Reads who can log in, and with which permissions. */
-export const readsAccess = (folders: MountFolders): PathRules => ({
+export const readsAccess: PathRules = {
   'sys/policies/acl': ['read', 'list'],
   'sys/policies/acl/*': ['read', 'list'],
   'sys/auth': ['read'],
@@ -36,15 +28,11 @@ export const readsAccess = (folders: MountFolders): PathRules => ({
   'identity/group/name/*': ['read'],
   'identity/entity/name': ['list'],
   'identity/entity/name/*': ['read'],
-  ...inAuthMethods(folders, {
-    ...each('config', 'role', 'map/teams', 'map/users'),
-    'role/+/role-id': ['read'],
-  }),
-});
+};
 
-/** Reads everything that this program configures. Engines do not return the secrets in their configuration. */
-export const readsConfiguration = (folders: MountFolders): PathRules => ({
-  ...readsAccess(folders),
+/** Reads everything that this program configures outside mounts. */
+export const readsConfiguration: PathRules = {
+  ...readsAccess,
   'sys/mounts': ['read'],
   'sys/mounts/*': ['read'],
   'sys/mounts/auth/*': ['read', 'sudo'],
@@ -56,16 +44,7 @@ export const readsConfiguration = (folders: MountFolders): PathRules => ({
   'sys/storage/raft/configuration': ['read'],
   'sys/storage/raft/autopilot/configuration': ['read'],
   'sys/config/*': ['read', 'list', 'sudo'],
-  ...readsEngines(folders),
-});
+};
 
-/** Reads what this program configures inside secrets engines. */
-export const readsEngines = (folders: MountFolders): PathRules =>
-  inEngines(folders, each('config', 'roles', 'static-roles', 'keys', 'issuers', 'issuer', 'cert', 'key'));
-
-/** Reads collections and their items, but nothing below: `issuer/+/issue` and `role/+/secret-id` return secrets. */
-function each(...collections: readonly string[]): PathRules {
-  return Object.fromEntries(
-    collections.flatMap((name) => [name, `${name}/+`].map((path) => [path, ['read', 'list']] as const)),
-  );
-}
+/** Reads what this program configures inside mounts. They do not return the secrets in their configuration. */
+export const readsMounts: readonly MountRules[] = [readsRoles, readsAuthSettings, inEngines('read')];

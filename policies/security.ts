@@ -1,12 +1,12 @@
 import type { Construct } from 'constructs';
 import type { Principal } from '../constructs/vault/principal';
-import type { MountFolders } from './mounts';
+import { inEngines, type MountAccess, readsAuthSettings, readsRoles } from './mounts';
 import { principalWith } from './path-rules';
-import { readsAccess, readsHealth, readsMetadata } from './reads-configuration';
+import { readsAccess, readsHealth } from './reads-configuration';
 
 /** Reads all permissions, and revokes leases and tokens in an incident. Reads no secret values. */
-export function security(scope: Construct, folders: MountFolders): Principal {
-  return principalWith(scope, 'security', readsHealth, readsAccess(folders), readsMetadata(folders), {
+export function security(scope: Construct, mounts: MountAccess): Principal {
+  const principal = principalWith(scope, 'security', readsHealth, readsAccess, {
     'sys/leases/lookup': ['update'],
     'sys/leases/lookup/*': ['list', 'sudo'],
     'sys/leases/revoke': ['update'],
@@ -17,4 +17,6 @@ export function security(scope: Construct, folders: MountFolders): Principal {
     'auth/token/revoke-accessor': ['update'],
     'sys/locked-users': ['read'],
   });
+  mounts.grant(principal, readsRoles, readsAuthSettings, inEngines('metadata'));
+  return principal;
 }

@@ -1,9 +1,9 @@
 import { PkiSecretBackendRole } from '@cdktf/provider-vault/lib/pki-secret-backend-role';
-import { Token } from 'cdktf';
+import { Lazy, Token } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import { bundle } from '../config/library';
 import { type Declared, fingerprint } from '../constructs/compliance/declared';
-import { unescaped } from '../constructs/terraform/templates';
+import { escaped, unescaped } from '../constructs/terraform/templates';
 import { KvSecret } from '../constructs/vault/engines/kv-secret';
 import { Principal } from '../constructs/vault/principal';
 import { declaredLogins } from './declared-logins';
@@ -11,9 +11,15 @@ import { declaredLogins } from './declared-logins';
 /**
  * Files of the compliance job: its program, and what it expects in Vault.
  *
- * @param insideVault All constructs of the stack `vault` and of the tenants.
+ * @param constructs Called at synthesis, when the policies are complete.
  */
-export function complianceFiles(environment: string, insideVault: readonly IConstruct[]) {
+export function complianceFiles(environment: string, constructs: () => readonly IConstruct[]): Record<string, string> {
+  const expected = Lazy.stringValue({ produce: () => escaped(JSON.stringify(declaredIn(environment, constructs()))) });
+  return { 'job.js': bundle('compliance-job.js'), 'expected.json': expected };
+}
+
+/** Returns what constructs declare inside Vault. */
+export function declaredIn(environment: string, insideVault: readonly IConstruct[]): Declared {
   const policies: Record<string, string> = {};
   const logins = declaredLogins(insideVault);
   const rotationDays: Record<string, number> = {};
@@ -25,8 +31,7 @@ export function complianceFiles(environment: string, insideVault: readonly ICons
   const secrets = insideVault
     .filter((one) => one instanceof KvSecret)
     .map(({ source, fields }) => ({ mount: source.mount, name: source.path, fields: Object.keys(fields) }));
-  const declared: Declared = { environment, policies, logins, rotationDays, secrets, issuers: issuersIn(insideVault) };
-  return { 'job.js': bundle('compliance-job.js'), 'expected.json': JSON.stringify(declared) };
+  return { environment, policies, logins, rotationDays, secrets, issuers: issuersIn(insideVault) };
 }
 
 /** Leaves out roles whose mount or issuer only Terraform knows. A lifetime that is not a number of seconds counts as none. */

@@ -17,7 +17,7 @@ import { needsOfDeliveries } from './deliveries';
 import { extensionOf } from './extension';
 import { GitopsStack } from './gitops-stack';
 import { MonitoringStack } from './monitoring-stack';
-import { exposedMounts, foldersInExistingVault, foldersOf, mountsIn } from './mounts';
+import { coveredMounts, mountsIn } from './mounts';
 import { autoscaledGroups } from './names';
 import { platformNamespaces } from './namespaces';
 import { networkOf } from './network-stack';
@@ -41,7 +41,7 @@ import { addWarnings } from './warnings';
 export function addStacks(
   app: App,
   given: Environment,
-  { tenants, extend }: Pick<Project, 'tenants' | 'extend'>,
+  { tenants, extend, removedMounts }: Pick<Project, 'tenants' | 'extend' | 'removedMounts'>,
 ): void {
   const { existing } = given;
   const network = hasCluster(given) ? networkOf(app, given) : undefined;
@@ -88,10 +88,8 @@ export function addStacks(
   }
   const { enforcement } = environment.admission;
   if (platform && enforcement !== 'off') new AdmissionStack(app, environment, enforcement).addDependency(platform);
-  const mounts = mountsIn(ofTenants);
-  const folders = existing.vault ? foldersInExistingVault(mounts, existing.vault.kubernetesAuth) : foldersOf(mounts);
   const delivers = operators.includes(vaultSecretsOperator.namespace) && !existing.controllers?.vaultSecretsOperator;
-  const vault = new VaultStack(app, environment, { delivers, folders });
+  const vault = new VaultStack(app, environment, { delivers });
   vault.addDependency(vaultServer ?? bootstrap);
   for (const stack of tenantStacks) {
     stack.addDependency(vault);
@@ -99,12 +97,13 @@ export function addStacks(
     if (platform && (existing.cluster || existing.vault)) stack.addDependency(platform);
   }
   vault.node.addValidation({
-    validate: () => [
-      ...namesTakenTwice([vault, ...tenantStacks]),
-      ...misplacedObjects(environment, ofTenants),
-      ...exposedMounts(mounts, folders),
-    ],
+    validate: () => [...namesTakenTwice([vault, ...tenantStacks]), ...misplacedObjects(environment, ofTenants)],
   });
+  const appliedByCi = (): readonly TerraformStack[] =>
+    app.node.children
+      .filter(isStack)
+      .filter((stack) => stack.node.id.startsWith(`${given.name}-`) && stack !== bootstrap);
+  const allConstructs = (): readonly IConstruct[] => appliedByCi().flatMap((stack) => stack.node.findAll());
   const { backup, compliance, podLogs, runtimeSecurity } = environment;
   const operates = backup || compliance || rotates || podLogs || runtimeSecurity;
   if (platform && (operates || autoscaledGroups(environment).length > 0)) {
@@ -113,18 +112,17 @@ export function addStacks(
       backupKeyArn: snapshots?.backupKeyArn,
       platformPrograms: Object.keys(platformNamespaces(environment, operators)),
       insideVault: [...vault.node.findAll(), ...ofTenants],
+      allConstructs,
       rotates,
     }).addDependency(platform);
   }
   checkDatabases(environment, ofTenants);
+  const builtIn = new Set(vault.node.findAll());
   extend(extensionOf(app, environment, network?.vpcId, bootstrap));
-  const stacks = app.node.children.filter((one) => one instanceof TerraformStack);
-  addWarnings(
-    environment,
-    stacks.filter((one) => one.node.id.startsWith(`${given.name}-`) && one !== bootstrap),
-    folders,
-    bootstrap.addedForApply,
-  );
+  const mounts = mountsIn(allConstructs());
+  const added = mounts.map(({ by }) => by).filter((by) => !builtIn.has(by) && TerraformStack.of(by) === vault);
+  vault.cover(coveredMounts(environment, mounts, removedMounts?.[given.name]), added);
+  addWarnings(environment, appliedByCi(), mounts, bootstrap.addedForApply);
 }
 
 const isStack = (part: unknown): part is TerraformStack => part instanceof TerraformStack;

@@ -1,93 +1,75 @@
-import { TerraformResource, Token } from 'cdktf';
+// Finds the mounts that the policies of CI and the personas have to cover.
+import { Token } from 'cdktf';
 import type { IConstruct } from 'constructs';
+import type { Environment } from '../config/environment';
+import type { MountTypes } from '../config/project';
 import { operatorCacheMount } from '../constructs/delivery/vault-secrets-operator';
 import { ExistingAuth } from '../constructs/vault/auth/existing-auth';
-import type { MountFolders } from '../policies/mounts';
-import { readsConfiguration, readsFieldNames, readsMetadata } from '../policies/reads-configuration';
+import {
+  createsMount,
+  engineKind,
+  mountOfResource,
+  type ResourceMount,
+} from '../constructs/vault/internal/kinds/lookup';
+import type { CoveredMount } from '../policies/mounts';
+import { inputsOf, vaultResourcesIn } from './resource-reader';
 
-/** A secrets engine or an auth method, from a construct of Strongroom or from a resource of the provider. */
-interface Mount {
-  readonly resource: IConstruct;
-  readonly isAuthMethod: boolean;
-  /** Without `auth/`, and without slashes at its ends. */
-  readonly path: string;
-  /** Whether secrets lie directly below its path, as in version 1 of the KV engine. */
-  readonly isFlat: boolean;
+/** A mount that a construct of Strongroom or a resource of the provider uses. */
+export interface UsedMount extends ResourceMount {
+  readonly by: IConstruct;
+  /** Whether the construct creates the mount or names its type. Otherwise, it only writes into the mount. */
+  readonly isDeclared: boolean;
 }
 
-const MOUNT_TYPE = /^vault_(mount|database_secrets_mount|\w+_secret_backend|(\w+_)?auth_backend)$/;
-
-/** What the provider's classes for mounts have in common. A few call the path `backend`. */
-interface MountInputs {
-  readonly pathInput?: string;
-  readonly backendInput?: string;
-  readonly typeInput?: string;
-  readonly optionsInput?: Readonly<Record<string, string>>;
-  readonly rawOverrides: { readonly path?: unknown };
+export function mountsIn(constructs: readonly IConstruct[]): readonly UsedMount[] {
+  const mounts: UsedMount[] = constructs
+    .filter((construct) => construct instanceof ExistingAuth)
+    .map((by) => ({ by, isDeclared: true, isAuthMethod: true, path: by.path, type: by.type }));
+  for (const { resource, reader } of vaultResourcesIn(constructs)) {
+    const { type, argument } = inputsOf(resource);
+    const mount = mountOfResource(type, (name) => reader.text(argument(name)));
+    // In the namespace of the policies, the same path is another mount.
+    if (!mount || argument('namespace')) continue;
+    const exact = mount.isAuthMethod
+      ? mount.type
+      : engineKind(mount.type, { version: argument('options.version') }).type;
+    mounts.push({ ...mount, type: exact, by: resource, isDeclared: createsMount(type) });
+  }
+  return mounts;
 }
 
-/** Returns the mounts among constructs, with the existing auth methods that they use. */
-export function mountsIn(constructs: readonly IConstruct[]): readonly Mount[] {
-  return constructs.flatMap((resource): Mount | readonly Mount[] => {
-    if (resource instanceof ExistingAuth) return { resource, isAuthMethod: true, path: resource.path, isFlat: false };
-    if (!(resource instanceof TerraformResource) || !MOUNT_TYPE.test(resource.terraformResourceType)) return [];
-    const { rawOverrides, pathInput, backendInput, typeInput, optionsInput } = resource as unknown as MountInputs;
-    const byDefault = typeInput ?? resource.terraformResourceType.split('_')[1];
-    const path = rawOverrides.path ?? pathInput ?? backendInput ?? byDefault;
-    if (typeof path !== 'string') return [];
-    return {
-      resource,
-      isAuthMethod: resource.terraformResourceType.endsWith('_auth_backend'),
-      path: path.replace(/^\/+|\/+$/g, ''),
-      isFlat: /^(kv|kv-v1|generic)$/.test(typeInput ?? '') && optionsInput?.['version'] !== '2',
-    };
-  });
+/** Whether a rule can name the mount, and no other one. */
+export function isCoverable({ path, type }: ResourceMount): boolean {
+  return !Token.isUnresolved(path + type) && !/[*{]|(^|\/)\+?(\/|$)/.test(path);
 }
 
-/** Engines and auth methods keep their folders apart: the engine `shop` can exist beside the auth method `shop/approle`. */
-export function foldersOf(mounts: readonly Pick<Mount, 'isAuthMethod' | 'path'>[]): MountFolders {
-  const folders = (ofAuthMethods: boolean) => {
-    const all = mounts
-      .filter(({ isAuthMethod }) => isAuthMethod === ofAuthMethods)
-      .map(({ path }) => path.split('/').slice(0, -1).join('/'))
-      .filter((folder) => folder !== '' && !Token.isUnresolved(folder));
-    return [...new Set(all)].sort();
-  };
-  return { engines: folders(false), authMethods: folders(true) };
-}
-
-/** Returns what the policies of CI and people cover in an existing Vault: its Kubernetes auth method too, but no engines of its owner. */
-export function foldersInExistingVault(mounts: readonly Mount[], kubernetesAuth: string): MountFolders {
-  const own = mounts.filter(({ isAuthMethod, isFlat, path }) => !isAuthMethod && !isFlat && !Token.isUnresolved(path));
-  return {
-    ...foldersOf([...mounts, { isAuthMethod: true, path: kubernetesAuth }]),
+/** Returns each mount once. Vault has no mount inside another, so a declared mount replaces all others at, above or below its path. */
+export function coveredMounts(
+  { existing }: Environment,
+  used: readonly UsedMount[],
+  removed: MountTypes = {},
+): readonly CoveredMount[] {
+  const candidates: readonly CoveredMount[] = [
+    ...used.filter(({ isDeclared }) => isDeclared),
+    // In an existing Vault, the other engines belong to its owner.
+    ...used.filter(({ isDeclared, isAuthMethod }) => !isDeclared && (isAuthMethod || !existing.vault)),
+    { isAuthMethod: true, path: existing.vault?.kubernetesAuth ?? 'kubernetes', type: 'kubernetes' },
     // The stack that has the policies also creates the operator's key, so they must cover it beforehand.
-    onlyEngines: [operatorCacheMount, ...own.map(({ path }) => path)],
-  };
-}
-
-/**
- * Finds mounts whose secrets CI and people could read, because a rule takes a segment of the mount's path for an endpoint:
- * `+/metadata/*` matches everything in `shop/metadata`.
- *
- * @returns A sentence for each.
- */
-export function exposedMounts(mounts: readonly Mount[], folders: MountFolders): readonly string[] {
-  const rules = Object.keys({ ...readsConfiguration(folders), ...readsMetadata(folders), ...readsFieldNames(folders) });
-  return mounts.flatMap(({ resource, isAuthMethod, path, isFlat }) => {
-    const secret = `${isAuthMethod ? 'auth/' : ''}${path}/${isFlat ? '' : 'data/'}any-secret`;
-    const rule = rules.find((one) => matches(one, secret));
-    if (rule === undefined) return [];
-    return (
-      `${resource.node.path}: path: '${path}' would let CI and people read the secrets of this mount, because their policies ` +
-      `allow '${rule}'. Use a path without the segment '${rule.split('/').at(-2)}'.`
-    );
-  });
-}
-
-/** For rules whose wildcards are whole segments. */
-function matches(rule: string, path: string): boolean {
-  const [wanted, segments] = [rule.split('/'), path.split('/')];
-  const hasLength = wanted.at(-1) === '*' ? segments.length >= wanted.length : segments.length === wanted.length;
-  return hasLength && wanted.every((one, index) => ['+', '*', segments[index]].includes(one));
+    { isAuthMethod: false, path: operatorCacheMount, type: 'transit' },
+    ...Object.entries(removed).map(([path, type]) => ({
+      isAuthMethod: path.startsWith('auth/'),
+      path: path.replace(/^auth\//, ''),
+      type,
+      isRemoved: true,
+    })),
+  ];
+  const [taken, folders] = [new Map<string, CoveredMount>(), new Set<string>()];
+  for (const { isAuthMethod, path, type, isRemoved = false } of candidates) {
+    const full = isAuthMethod ? `auth/${path}` : path;
+    const prefixes = full.split('/').map((_, index, segments) => segments.slice(0, index + 1).join('/'));
+    if (folders.has(full) || prefixes.some((prefix) => taken.has(prefix))) continue;
+    taken.set(full, { isAuthMethod, path, type, isRemoved });
+    for (const prefix of prefixes) folders.add(prefix);
+  }
+  return [...taken.values()].filter(isCoverable);
 }

@@ -25,6 +25,8 @@ export interface OperationsStackProps {
   readonly platformPrograms: readonly string[];
   /** All constructs of the stack `vault` and of the tenants. */
   readonly insideVault: readonly IConstruct[];
+  /** Returns all constructs of the environment, with those that `extend` adds later. */
+  readonly allConstructs: () => readonly IConstruct[];
   /** Whether the environment has the rotation job. */
   readonly rotates: boolean;
 }
@@ -34,7 +36,7 @@ export class OperationsStack extends EnvironmentStack {
   constructor(
     scope: Construct,
     environment: Environment,
-    { cluster, backupKeyArn, platformPrograms, insideVault, rotates }: OperationsStackProps,
+    { cluster, backupKeyArn, platformPrograms, insideVault, allConstructs, rotates }: OperationsStackProps,
   ) {
     super(scope, environment, 'operations');
     awsProvider(this, environment);
@@ -59,7 +61,7 @@ export class OperationsStack extends EnvironmentStack {
       new ComplianceJob(this, 'compliance', {
         namespace: platform.vaultNamespace,
         image: imageOf(environment, 'node'),
-        files: complianceFiles(environment.name, insideVault),
+        files: complianceFiles(environment.name, allConstructs),
       });
     }
     if (rotates) {

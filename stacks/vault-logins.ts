@@ -14,7 +14,7 @@ import type { Principal } from '../constructs/vault/principal';
 import { breakGlass } from '../policies/break-glass';
 import { ciApply } from '../policies/ci-apply';
 import { ciPlan } from '../policies/ci-plan';
-import type { MountFolders } from '../policies/mounts';
+import type { MountAccess } from '../policies/mounts';
 import { people, type RoleHolder } from '../policies/names';
 import { principalOf } from '../policies/people';
 import { shareHolder } from '../policies/share-holder';
@@ -22,7 +22,7 @@ import { applyWorkflow } from './ci';
 import { nameOf } from './names';
 
 /** Logins of people, CI and break-glass. */
-export function addLogins(stack: Construct, environment: Environment, folders: MountFolders): readonly AuthMethod[] {
+export function addLogins(stack: Construct, environment: Environment, mounts: MountAccess): readonly AuthMethod[] {
   const { existing, logins, issuers, region, vault } = environment;
   // An existing Vault probably has auth methods at the usual paths.
   const prefix = existing.vault ? 'strongroom-' : '';
@@ -53,7 +53,7 @@ export function addLogins(stack: Construct, environment: Environment, folders: M
   for (const person of people) {
     // Only in an existing Vault, where people have their logins already.
     if (!oidc && !logins.roleArns[person]) continue;
-    const principal = principalOf[person](stack, folders);
+    const principal = principalOf[person](stack, mounts);
     const byAws = byRole(person, principal);
     const group = logins.oidc?.groups[person];
     new PersonaGroup(principal, {
@@ -63,7 +63,7 @@ export function addLogins(stack: Construct, environment: Environment, folders: M
   }
   // The owner of an existing Vault repairs it.
   if (!existing.vault) {
-    byRole('break-glass', breakGlass(stack, folders), {
+    byRole('break-glass', breakGlass(stack, mounts), {
       token: { ttl: Duration.minutes(15), maxTtl: Duration.hours(1) },
     });
   }
@@ -76,7 +76,7 @@ export function addLogins(stack: Construct, environment: Environment, folders: M
   // Terraform does not renew its token, so the token has to outlast the run.
   const plan = { token: { ttl: Duration.minutes(15), maxTtl: Duration.minutes(15) }, defaultPolicy: false };
   const apply = { token: { ttl: Duration.hours(1), maxTtl: Duration.hours(1) }, defaultPolicy: false };
-  const [ciPlanner, ciApplier] = [ciPlan(stack, folders), ciApply(stack, folders, !existing.vault)];
+  const [ciPlanner, ciApplier] = [ciPlan(stack, mounts), ciApply(stack, mounts, !existing.vault)];
   byRole('ci-plan', ciPlanner, plan);
   byRole('ci-apply', ciApplier, apply);
   if (github && logins.github) {

@@ -1,4 +1,5 @@
-import type { Construct } from 'constructs';
+import { Token } from 'cdktf';
+import type { Construct, IConstruct } from 'constructs';
 import type { Environment } from '../config/environment';
 import { OperatorCache } from '../constructs/delivery/vault-secrets-operator';
 import { AuditDevices } from '../constructs/vault/audit-devices';
@@ -8,11 +9,12 @@ import { KubernetesAuth } from '../constructs/vault/auth/kubernetes-auth';
 import { KubernetesLogin } from '../constructs/vault/auth/kubernetes-login';
 import { OidcAuth } from '../constructs/vault/auth/oidc-auth';
 import { Duration } from '../constructs/vault/duration';
+import { Principal } from '../constructs/vault/principal';
 import { RaftAutopilot } from '../constructs/vault/raft-autopilot';
 import { RateLimits } from '../constructs/vault/rate-limits';
 import { UiHeaders } from '../constructs/vault/ui-headers';
 import { compliance } from '../policies/compliance';
-import type { MountFolders } from '../policies/mounts';
+import { type CoveredMount, MountAccess } from '../policies/mounts';
 import { snapshot } from '../policies/snapshot';
 import { EnvironmentStack } from './environment-stack';
 import { addLogins } from './vault-logins';
@@ -21,8 +23,6 @@ import { vaultProvider } from './vault-provider';
 interface VaultStackProps {
   /** Whether a tenant has secrets that the Vault Secrets Operator delivers. */
   readonly delivers: boolean;
-  /** Folders with mounts of tenants. The policies of CI and people cover the mounts in them. */
-  readonly folders: MountFolders;
 }
 
 /** Early states have these resources. The groups now have the same policies themselves, and would lose them with a deletion. */
@@ -41,12 +41,14 @@ const forgotten = (id: string) => ({ from: `vault_identity_group_policies.${id}`
  * and their policies: audit devices, quotas, headers and Raft belong to its owner.
  */
 export class VaultStack extends EnvironmentStack {
-  constructor(scope: Construct, environment: Environment, { delivers, folders }: VaultStackProps) {
+  private readonly mounts = new MountAccess();
+
+  constructor(scope: Construct, environment: Environment, { delivers }: VaultStackProps) {
     super(scope, environment, 'vault');
     vaultProvider(this, environment);
     if (environment.existing.vault) {
       if (delivers) new OperatorCache(this, 'operator-cache');
-      addLogins(this, environment, folders);
+      addLogins(this, environment, this.mounts);
       return;
     }
     const audit = new AuditDevices(this, 'audit', { folder: environment.vault.auditFolder });
@@ -55,7 +57,7 @@ export class VaultStack extends EnvironmentStack {
     new RaftAutopilot(this, 'autopilot', { nodes: environment.vault.nodes });
     new UiHeaders(this, 'ui-headers');
     const kubernetes = new KubernetesAuth(this, 'kubernetes');
-    for (const job of [snapshot(this), ...(environment.compliance ? [compliance(this, folders)] : [])]) {
+    for (const job of [snapshot(this), ...(environment.compliance ? [compliance(this, this.mounts)] : [])]) {
       new KubernetesLogin(job, {
         auth: kubernetes,
         namespaces: ['vault'],
@@ -65,12 +67,25 @@ export class VaultStack extends EnvironmentStack {
       });
     }
     if (delivers) new OperatorCache(this, 'operator-cache', kubernetes);
-    const methods = [kubernetes, ...addLogins(this, environment, folders)];
+    const methods = [kubernetes, ...addLogins(this, environment, this.mounts)];
     const limits = new RateLimits(this, 'rate-limits', { logins: methods.map(loginPath) });
     limits.node.addDependency(...methods);
 
     for (const child of this.node.children) if (child !== audit) child.node.addDependency(audit);
     this.addOverride('removed', formerGroupPolicies.map(forgotten));
+  }
+
+  /**
+   * Completes the policies of CI and the personas.
+   *
+   * @param added Resources with a mount that `extend` has added to this stack. CI can apply them only after its own policy.
+   */
+  cover(mounts: readonly CoveredMount[], added: readonly IConstruct[]): void {
+    this.mounts.cover(mounts);
+    const ciApply = this.node.tryFindChild('ci-apply');
+    // A policy that refers to a resource waits for that resource.
+    if (added.length === 0 || !(ciApply instanceof Principal) || Token.isUnresolved(ciApply.hcl)) return;
+    for (const resource of added) resource.node.addDependency(ciApply.node.findChild('Policy'));
   }
 }
 

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { Project, RemovedMounts } from '../config/project';
 import type { FirstAddresses } from '../constructs/terraform/stable-addresses';
 import { UserError } from '../constructs/user-error';
 
@@ -31,6 +32,8 @@ const schema = z.object({
   fields: byName(facts).default({}),
   /** By environment, by stack without its environment, and by Terraform address. */
   environments: byName(byName(byName(resource))),
+  /** Types of the mounts whose removal was approved, by environment and by path. */
+  removedMounts: byName(byName(z.string())).exactOptional(),
 });
 
 export type Facts = z.infer<typeof facts>;
@@ -75,6 +78,16 @@ export function firstAddresses(root: string): FirstAddresses {
     if (!(error instanceof UserError)) throw error;
   }
   return (stack, type, identity) => first.get(`${stack} ${type} ${identity}`);
+}
+
+/** Returns the removed mounts that the policies of CI still cover. A damaged record has none. */
+export function removedMountsOf({ root, removedMounts }: Project): RemovedMounts {
+  try {
+    return removedMounts ?? readRecord(root).removedMounts ?? {};
+  } catch (error) {
+    if (error instanceof UserError) return {};
+    throw error;
+  }
 }
 
 export function typeOf(address: string): string {

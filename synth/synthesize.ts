@@ -6,7 +6,7 @@ import { useRecord } from '../constructs/terraform/stable-addresses';
 import { UserError } from '../constructs/user-error';
 import { addStacks } from '../stacks/environment-stacks';
 import { inFolder, loadProject } from './load-project';
-import { firstAddresses } from './record';
+import { firstAddresses, removedMountsOf } from './record';
 import { type Synthesis, synthesizeApp } from './synthesize-app';
 
 export interface SynthesisOptions {
@@ -35,7 +35,8 @@ export function synthesize({
   const add = (app: App) =>
     inFolder(project.root, () => {
       useRecord(app, firstAddresses(project.root));
-      for (const one of wanted) addStacks(app, one, project);
+      const removedMounts = removedMountsOf(project);
+      for (const one of wanted) addStacks(app, one, { ...project, removedMounts });
     });
   return synthesizeApp(environments, add, outdir);
 }

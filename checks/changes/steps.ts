@@ -22,15 +22,7 @@ export function removalSteps({ type, id = '', facts }: Holder): readonly string[
   const mountType = String(facts?.['type'] ?? described?.mountType);
   if (described?.place === 'engine' && engineKind(mountType).planNeedsMount) return [copy, applyAsBreakGlass];
   if (command) {
-    const folder = path.slice(0, path.lastIndexOf('/') + 1);
-    return [
-      copy,
-      `As break-glass, delete it with all that it holds: vault ${command} disable ${shellWord(path)}`,
-      // The plan reads what the mount held, and CI's policy names only the folders that have mounts.
-      ...(folder
-        ? [`If it was the last mount in ${folder}, apply its stack before the stack <environment>-vault.`]
-        : []),
-    ];
+    return [copy, `As break-glass, delete it with all that it holds: vault ${command} disable ${shellWord(path)}`];
   }
   if (described?.removal) return described.removal(id || '<path>');
   if (type === 'aws_s3_bucket')

@@ -75,6 +75,7 @@ export class Principal extends Construct {
   readonly policyName: string;
   private readonly access = new PolicyDocument();
   private readonly granted: Grant[] = [];
+  private readonly firstByPath = new Map<string, Grant>();
   private readonly policy: Policy;
   private readonly accepted = new Set<LintId>();
   private text: string | undefined;
@@ -139,14 +140,15 @@ export class Principal extends Construct {
       throw new UserError(`${this.node.path}: ${error instanceof Error ? error.message : error}`);
     }
     const grant = new Grant(this, from, this.access.rules.at(-1)!, this.policy);
-    for (const earlier of this.granted) {
-      const why = contradiction(earlier, grant);
-      if (!why) continue;
+    const earlier = this.firstByPath.get(grant.path);
+    const why = earlier && contradiction(earlier, grant);
+    if (why) {
       throw new UserError(
         `${this.node.path}: ${earlier} and ${grant} contradict each other on '${grant.path}': ${why}. ` +
           'Keep one of them, or use two principals.',
       );
     }
+    if (!earlier) this.firstByPath.set(grant.path, grant);
     this.granted.push(grant);
     return grant;
   }

@@ -1,7 +1,7 @@
 import { Annotations, type TerraformStack } from 'cdktf';
 import type { Environment } from '../../config/environment';
 import type { PolicyStatement } from '../../constructs/aws/policy';
-import type { MountFolders } from '../../policies/mounts';
+import type { UsedMount } from '../mounts';
 import { beyondCi } from './beyond-ci';
 import { closedConnections, unreachableAws } from './closed-connections';
 import { closedDatabasePorts } from './database-ports';
@@ -15,13 +15,12 @@ import { missingObjects, uncoveredMounts } from './vault-objects';
  * Warns of mistakes that show only when the stacks of an environment are compared with each other, or with the environment.
  *
  * @param stacks All its stacks that CI applies.
- * @param folders Those that the policies of CI cover.
  * @param added Statements that the project has added for the apply role.
  */
 export function addWarnings(
   environment: Environment,
   stacks: readonly TerraformStack[],
-  folders: MountFolders,
+  mounts: readonly UsedMount[],
   added: readonly PolicyStatement[],
 ): void {
   const constructs = stacks.flatMap((stack) => stack.node.findAll());
@@ -29,7 +28,7 @@ export function addWarnings(
     ...unusableLogins(environment, constructs),
     ...zonesWithoutNodes(environment, constructs),
     ...missingObjects(constructs),
-    ...uncoveredMounts(constructs, folders),
+    ...uncoveredMounts(mounts),
     ...closedConnections(environment, constructs),
     ...closedDatabasePorts(environment, constructs),
     ...unreachableAws(environment, constructs),

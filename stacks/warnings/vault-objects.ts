@@ -4,8 +4,7 @@ import { suggestion } from '../../constructs/suggestion';
 import { surroundingsOf } from '../../constructs/surroundings';
 import { ExistingAuth } from '../../constructs/vault/auth/existing-auth';
 import { createsMount, vaultResources } from '../../constructs/vault/internal/kinds/lookup';
-import type { MountFolders } from '../../policies/mounts';
-import { foldersOf, mountsIn } from '../mounts';
+import { isCoverable, type UsedMount } from '../mounts';
 import { nameInVault } from '../unique-names';
 import type { Warning } from './warning';
 
@@ -60,15 +59,12 @@ export function* missingObjects(constructs: readonly IConstruct[]): Iterable<War
   }
 }
 
-/** Finds mounts that the policies of CI do not cover. Only `extend` can add them, after these policies exist. */
-export function* uncoveredMounts(constructs: readonly IConstruct[], covered: MountFolders): Iterable<Warning> {
-  for (const mount of mountsIn(constructs)) {
-    const kind = mount.isAuthMethod ? 'authMethods' : 'engines';
-    const refusal = `CI cannot configure '${mount.path}', because its policies cover only the`;
-    if (kind === 'engines' && covered.onlyEngines) {
-      if (!mount.isFlat && !covered.onlyEngines.includes(mount.path))
-        yield [mount.resource, `${refusal} engines of tenants. Move the mount into a tenant.`];
-    } else if (foldersOf([mount])[kind].some((folder) => !covered[kind].includes(folder)))
-      yield [mount.resource, `${refusal} folders of tenants. Move the mount into a tenant, or use a path without /.`];
+/** Finds mounts that the policies of CI cannot name. */
+export function* uncoveredMounts(mounts: readonly UsedMount[]): Iterable<Warning> {
+  for (const { by } of mounts.filter((mount) => mount.isDeclared && !isCoverable(mount))) {
+    yield [
+      by,
+      'CI cannot configure this mount, because its policies cannot name it. Write its path and its type as text, without wildcards.',
+    ];
   }
 }

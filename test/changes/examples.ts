@@ -19,7 +19,7 @@ export async function applyExample(lab: Lab, file: string): Promise<string> {
   const { host, ca } = lab.at;
   const [Example] = Object.values<Tenant>(require(join(folder, file)));
   const databases = { 'parcels-carts': { host, ca } };
-  const { stack, folders } = programIn(
+  const { stack, mounts } = programIn(
     (app) => new TenantStack(app, { ...environment, databases }, 'parcels', Example!),
   );
   const json = JSON.stringify(stack.json)
@@ -34,7 +34,7 @@ export async function applyExample(lab: Lab, file: string): Promise<string> {
   }
   await lab.withVault('example', async (deployment) => {
     await deployment.vault.call('POST', 'sys/auth/kubernetes', { type: 'kubernetes' });
-    await deployment.converge({ stack: new SynthesizedStack(stack, JSON.parse(json)), folders });
+    await deployment.converge({ stack: new SynthesizedStack(stack, JSON.parse(json)), mounts });
     assert.deepEqual(await new Clients(deployment).use(await contentsOf(deployment)), []);
   });
   return `${stack.allResources().filter(({ type }) => type.startsWith('vault_')).length} resources`;

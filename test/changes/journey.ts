@@ -1,17 +1,16 @@
-import { isDeepStrictEqual } from 'node:util';
-import { Construct } from 'constructs';
-import type { MountFolders } from '../../policies/mounts';
-import type { Say } from '../e2e/results';
+import { type Deployment } from './lab/deployment';
+import { type Lab } from './lab/lab';
+import { type Lane, type Variant, absent, declare, mustBeRefused } from './lanes';
+import { type Outcome } from './lab/terraform';
+import { type Persona } from './lab/vault-server';
+import { type Program, type Refused, coveredAfter, programOf, refusalsOf } from './program';
+import { type Say } from '../e2e/results';
 import { Clients } from './clients';
+import { Construct } from 'constructs';
 import { comparable, contentsOf, differences } from './contents';
+import { follow, leadsThere, needsBreakGlass } from './steps';
+import { isDeepStrictEqual } from 'node:util';
 import { isValid } from './generator';
-import type { Deployment } from './lab/deployment';
-import type { Lab } from './lab/lab';
-import type { Outcome } from './lab/terraform';
-import type { Persona } from './lab/vault-server';
-import { absent, declare, type Lane, mustBeRefused, type Variant } from './lanes';
-import { type Program, programOf, type Refused, refusalsOf } from './program';
-import { follow, keepsPolicies, leadsThere, needsBreakGlass } from './steps';
 import { sharedIn } from './table/shared';
 
 /** What became of the edits of a lane. It leaves the program at its first fault. */
@@ -56,7 +55,7 @@ export class Journey {
 
   /** Applies the edits that are not refused. Then follows the steps of the others. */
   private async change(deployment: Deployment): Promise<void> {
-    const [before, { folders }] = [this.variants, this.program];
+    const before = this.variants;
     const edited = new Map([...before].map(([lane, variant]) => [lane, this.edited(lane, variant)]));
     const refusals = new Map<Lane, Refused[]>();
     for (const refusal of refusalsOf(this.program, this.programFor(edited))) {
@@ -85,30 +84,24 @@ export class Journey {
         }
       };
       await followAll('before');
-      const kept = persona === 'break-glass' || now.some(([, all]) => all.some(keepsPolicies)) ? folders : undefined;
       await this.apply(
         deployment,
         editedBut((lane) => refusals.has(lane) && !done.has(lane)),
         persona,
-        kept,
       );
       await followAll('after');
     }
   }
 
-  /** Applies until no lane fails. @param kept Folders that the policies still cover. */
-  private async apply(deployment: Deployment, variants: Variants, as: Persona, kept?: MountFolders): Promise<void> {
+  /** Applies until no lane fails. */
+  private async apply(deployment: Deployment, variants: Variants, as: Persona): Promise<void> {
+    const applied = this.program;
     for (;;) {
       const before = this.program;
       this.variants = new Map([...variants].filter(([lane]) => this.isSound(lane)));
       this.program = this.programFor(this.variants);
       deployment.forget(({ name, instances }) => !this.isSound(this.laneOf(`${name} ${instances[0]?.attributes.id}`)));
-      const { engines, authMethods } = this.program.folders;
-      const folders = {
-        engines: [...new Set([...engines, ...(kept?.engines ?? [])])],
-        authMethods: [...new Set([...authMethods, ...(kept?.authMethods ?? [])])],
-      };
-      const { errors, changes } = await deployment.apply(this.program, as, folders);
+      const { errors, changes } = await deployment.apply(this.program, as, coveredAfter(applied, this.program));
       for (const { address, action } of changes) {
         // Clients would be without it for a moment.
         if (action === 'replace' && /^vault_(policy|\w+_auth_backend_role)\./.test(address))
@@ -124,7 +117,7 @@ export class Journey {
   private async check(deployment: Deployment, clients: Clients): Promise<void> {
     const contents = await contentsOf(deployment);
     for (const fault of await clients.use(contents)) this.blame(fault, fault);
-    await deployment.vault.cover(this.program.folders);
+    await deployment.vault.cover(this.program.mounts);
     // The first round has a new Vault itself.
     const [{ errors, changes }, fresh] = await Promise.all([deployment.plan(), this.round > 0 && this.oracle()]);
     if (fresh)

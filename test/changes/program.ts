@@ -4,10 +4,11 @@ import { App, TerraformStack } from 'cdktf';
 import { refusedResources } from '../../checks/changes/changed-resources';
 import { recordOf } from '../../checks/changes/record';
 import type { Refusal } from '../../checks/changes/refusal';
+import { removedMountsAfter } from '../../checks/changes/removed-mounts';
 import type { Environment } from '../../config/environment';
 import { useRecord } from '../../constructs/terraform/stable-addresses';
-import type { MountFolders } from '../../policies/mounts';
-import { foldersOf, mountsIn } from '../../stacks/mounts';
+import type { CoveredMount } from '../../policies/mounts';
+import { coveredMounts, mountsIn } from '../../stacks/mounts';
 import { synthesizeApp } from '../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { smallProject } from '../small-project';
@@ -17,8 +18,8 @@ export const environment: Environment = { ...smallProject().environments[0]!, di
 
 export interface Program {
   readonly stack: SynthesizedStack;
-  /** Folders of its mounts, which the policies of CI have to cover. */
-  readonly folders: MountFolders;
+  /** Its mounts, which the policies of CI have to cover. */
+  readonly mounts: readonly CoveredMount[];
 }
 
 export type Refused = Omit<Refusal, 'environment'>;
@@ -40,12 +41,19 @@ export function programOf(add: (stack: TerraformStack) => unknown): Program {
 
 /** Synthesizes the one stack that `add` adds. */
 export function programIn(add: (app: App) => unknown): Program {
-  let folders!: MountFolders;
+  let mounts!: readonly CoveredMount[];
   const { stacks } = synthesizeApp([environment], (app) => {
     add(app);
-    folders = foldersOf(mountsIn(app.node.findAll()));
+    mounts = coveredMounts(environment, mountsIn(app.node.findAll()));
   });
-  return { stack: stacks[0]!, folders };
+  return { stack: stacks[0]!, mounts };
+}
+
+/** Returns the mounts that the policies cover for `now`, once all its refusals are approved. */
+export function coveredAfter(before: Program, now: Program): readonly CoveredMount[] {
+  const approvals = refusalsOf(before, now).map(({ at }) => at);
+  const removed = removedMountsAfter(recordOf([environment], [before.stack]), [now.stack], approvals);
+  return [...now.mounts, ...coveredMounts(environment, [], removed[environment.name])];
 }
 
 /** Returns what the synthesis of `now` refuses, if `before` wrote the record. */

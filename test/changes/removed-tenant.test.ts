@@ -1,11 +1,12 @@
 // Follows the steps of the refusal of a removed tenant, with Vault, Terraform and PostgreSQL.
-import { spawnSync } from 'node:child_process';
+import { Folder, config, smallProject } from '../toolkit/review/check/small-project';
+import { Lab } from './lab/lab';
 import { emulatedAccount } from '../../bench/emulated-account';
 import { fakeTerraform } from '../cli/fake-terraform';
+import { mountsWith } from '../policies/persona';
 import { runProgram } from '../cli/run-program';
+import { spawnSync } from 'node:child_process';
 import { testUnless } from '../conditions';
-import { config, Folder, smallProject } from '../toolkit/review/check/small-project';
-import { Lab } from './lab/lab';
 
 const tenant = (host: string, ca: string) => `
     const s = require('strongroom');
@@ -43,7 +44,16 @@ testUnless(
     await lab.withVault('tenant', async ({ vault }) => {
       const postgres = lab.databases.servers.get('PostgreSQL')!;
       await postgres.setPasswords(['shop_vault']);
-      await vault.cover({ engines: [], authMethods: [] });
+      await vault.cover(
+        mountsWith({
+          shop: 'kv-v2',
+          'shop-db': 'database',
+          'shop-transit': 'transit',
+          'shop-root': 'pki',
+          'shop-pki': 'pki',
+          'auth/shop-approle': 'approle',
+        }),
+      );
       await vault.call('POST', 'sys/auth/kubernetes', { type: 'kubernetes' });
       const lists = ['sys/policies/acl', 'auth/kubernetes/role', 'identity/group/name'];
       const contents = async () => [
@@ -87,6 +97,8 @@ testUnless(
       expect((await run('ci-apply', destroy!)).stderr).toMatch(/Your token cannot delete sys\/.* as break-glass/);
       expect(await contents()).toEqual(deployed);
 
+      // It also works after the stack `vault` has dropped the rules for these mounts.
+      await vault.cover([]);
       fakeTerraform(folder.root, { state: ['Error: interrupted', 1] });
       const interrupted = await run('break-glass', destroy!, { PATH: `${folder.root}:${process.env['PATH']}` });
       expect(interrupted).toMatchObject({

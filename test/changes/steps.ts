@@ -14,11 +14,6 @@ export function needsBreakGlass({ steps }: Refused): boolean {
 
 const isApply = (step: string) => step.includes('apply the stack as break-glass');
 
-/** Whether the steps apply the stack while `<env>-vault` has its old policies. */
-export function keepsPolicies({ steps }: Refused): boolean {
-  return steps.some((step) => /before .*-vault\b/.test(step));
-}
-
 /** Runs the `vault` commands before or after the apply, as break-glass. It sends their requests, because the program takes long to start. */
 export async function follow({ steps }: Refused, vault: VaultServer, when: 'before' | 'after'): Promise<void> {
   const apply = steps.some(isApply) ? steps.findIndex(isApply) : steps.length;

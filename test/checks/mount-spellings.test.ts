@@ -8,7 +8,7 @@ import { refusedResources } from '../../checks/changes/changed-resources';
 import { entryOf } from '../../checks/changes/record';
 import { dataSurvives, protectedTypes } from '../../checks/guardrails/rules/data-survives';
 import { Acl } from '../../constructs/vault/acl/acl';
-import { complianceFiles } from '../../stacks/compliance-files';
+import { declaredIn } from '../../stacks/compliance-files';
 import type { Block } from '../../synth/terraform-json';
 import { findings, resource, stackOf } from './guardrails/findings';
 import { dedicatedMounts } from './mount-resources';
@@ -38,7 +38,7 @@ function expectedLogins(build: (add: (type: string, config: Block) => TerraformR
     for (const [name, value] of Object.entries(config)) added.addOverride(name, value);
     return added;
   });
-  return JSON.parse(complianceFiles('prod', stack.node.findAll())['expected.json']).logins;
+  return declaredIn('prod', stack.node.findAll()).logins;
 }
 
 test.each(dedicatedMounts)(

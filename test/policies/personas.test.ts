@@ -1,22 +1,36 @@
-import { tmpdir } from 'node:os';
-import { TerraformStack, Testing } from 'cdktf';
-import type { Construct } from 'constructs';
 import { Acl } from '../../constructs/vault/acl/acl';
 import { lint } from '../../constructs/vault/acl/lint';
+import { authKinds, engineKinds } from '../../constructs/vault/internal/kinds/index';
 import type { Principal } from '../../constructs/vault/principal';
 import { breakGlass } from '../../policies/break-glass';
 import { ciApply } from '../../policies/ci-apply';
 import { ciPlan } from '../../policies/ci-plan';
-import type { MountFolders } from '../../policies/mounts';
 import { people } from '../../policies/names';
 import { principalOf } from '../../policies/people';
 import { shareHolder } from '../../policies/share-holder';
 import { snapshot } from '../../policies/snapshot';
+import { type Maker, mountsWith, personaFor } from './persona';
 import { granted, type RequestName } from './requests';
 
-type Maker = (scope: Construct, folders: MountFolders) => Principal;
-const folders = { engines: ['smart-dairy'], authMethods: ['smart-dairy'] };
-const made = (make: Maker) => make(new TerraformStack(Testing.app({ outdir: tmpdir() }), 'stack'), folders);
+const mounts = mountsWith({
+  ...{ kgc: 'kv-v2', ecommerce: 'kv-v2', 'smart-dairy/kv': 'kv-v2' },
+  ...{ 'kgc-db': 'database', 'ecommerce-db': 'database', 'smart-dairy/db': 'database' },
+  ...{
+    'smart-dairy/pki': 'pki',
+    'smart-dairy/pki_int': 'pki',
+    'smart-dairy/aws': 'aws',
+    'smart-dairy/transit': 'transit',
+  },
+  ...{ 'auth/kubernetes': 'kubernetes', 'auth/smart-dairy/k8s': 'kubernetes', 'auth/smart-dairy/approle': 'approle' },
+  // The rules of every description must be free of mistakes, alone and in a folder.
+  ...Object.fromEntries(
+    ['any-', 'any/'].flatMap((start) => [
+      ...engineKinds.map(({ type }) => [`${start}${type}`, type]),
+      ...[...authKinds, { type: 'plugin' }].map(({ type }) => [`auth/${start}${type}`, type]),
+    ]),
+  ),
+});
+const made = (make: Maker) => personaFor(make, mounts);
 const policyOf = ({ policyName, grants }: Principal) => ({ name: policyName, rules: grants.map(({ rule }) => rule) });
 
 const health = ['see health', 'see metrics'] as const;

@@ -113,7 +113,7 @@ test('a private CA is published to the clients, whose network policies lead to t
   });
 });
 
-test('an engine outside tenants gets a warning, because the policies of CI name each engine', () => {
+test('the policies of CI also name an engine outside tenants, unless it is KV version 1', () => {
   const project = smallProject({
     environments: [hosted],
     extend: ({ addStack }) => {
@@ -122,9 +122,9 @@ test('an engine outside tenants gets a warning, because the policies of CI name 
       new Mount(stack, 'flat', { path: 'flat', type: 'kv' });
     },
   });
-  expect(synthesize({ project }).warnings).toMatchObject([
-    { path: 'hosted-extra/db', message: expect.stringContaining('cover only the engines of tenants') },
-  ]);
+  const { policy } = all(synthesize({ project }), 'vault_policy').find(({ name }) => name === 'ci-apply')!;
+  expect(policy).toContain('"db/roles/+"');
+  expect(policy).not.toContain('"flat/');
 });
 
 test('a delivery needs a cluster', () => {

@@ -51,7 +51,7 @@ const { warnings } = synthesizeShop(
     extend: ({ addStack }) => {
       const stack = addStack('extra', { providers: ['aws', 'vault'] });
       new SqsQueue(stack, 'queue');
-      new Mount(stack, 'mount', { path: 'extra/db', type: 'database' });
+      new Mount(stack, 'mount', { path: 'extra/+', type: 'database' });
     },
   },
 );
@@ -71,7 +71,7 @@ const expected = {
     "aws_iam_role named 'billing', so their apply would fail. Use a name like strongroom-qa-",
   'tenant-shop/shop/unnamed-bucket': "aws_s3_bucket named 'terraform-…'",
   'extra/queue': 'no permission to create an aws_sqs_queue',
-  'extra/mount': "CI cannot configure 'extra/db'",
+  'extra/mount': 'CI cannot configure this mount',
 };
 
 test.each(Object.entries(expected))('%s gets a warning', (at, text) => {

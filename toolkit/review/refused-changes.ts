@@ -50,6 +50,7 @@ function recordDeployable(
   if (ready.length === 0) return record;
   const now = recordOf(ready, stacks);
   const updated = {
+    ...record,
     fields: { ...record.fields, ...now.fields },
     environments: { ...record.environments, ...now.environments },
   };

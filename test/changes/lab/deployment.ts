@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { named } from '../../../constructs/terraform/identity';
-import type { MountFolders } from '../../../policies/mounts';
 import { shopRootPem } from '../../constructs/vault/engines/pki-certificates';
 import type { Program } from '../program';
 import type { Server } from './addresses';
@@ -28,9 +27,9 @@ export class Deployment {
   /**
    * Applies the resources of Vault in a program, after the policies of `<env>-vault`, as the pipeline does.
    *
-   * @param folders Folders that these policies cover. @default - those of the program
+   * @param mounts Mounts that these policies cover. @default - those of the program
    */
-  async apply(program: Program, as: Persona = 'ci-apply', folders: MountFolders = program.folders): Promise<Outcome> {
+  async apply(program: Program, as: Persona = 'ci-apply', mounts = program.mounts): Promise<Outcome> {
     const json = JSON.stringify(this.insideVault(program)).replace(/_own"/g, `_${this.suffix}"`);
     writeFileSync(join(this.folder, 'main.tf.json'), json);
     const passwords = program.stack.variables.filter(({ config }) => config['sensitive']);
@@ -38,7 +37,7 @@ export class Deployment {
       passwords.map(({ address }) => [address.replace('var.', 'TF_VAR_'), this.databases.password]),
     );
     await this.prepareAccounts(program);
-    await this.vault.cover(folders);
+    await this.vault.cover(mounts);
     return terraform('apply', this.folder, { ...this.variables, VAULT_TOKEN: this.vault.token(as) });
   }
 

@@ -1,14 +1,14 @@
-import { rmSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { type CoveredMount } from '../../../policies/mounts';
+import { type Method, VaultClient } from '../../../toolkit/clients/vault';
+import { type Tool } from '../../../toolkit/toolchain/tool';
 import { breakGlass } from '../../../policies/break-glass';
 import { ciApply } from '../../../policies/ci-apply';
 import { ciPlan } from '../../../policies/ci-plan';
-import type { MountFolders } from '../../../policies/mounts';
 import { people } from '../../../policies/names';
-import { type Method, VaultClient } from '../../../toolkit/clients/vault';
-import type { Tool } from '../../../toolkit/toolchain/tool';
+import { personaFor } from '../../policies/persona';
+import { rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { startRaftVault } from '../../servers/raft-vault';
-import { scratchStack } from '../program';
 
 const personas = { 'ci-plan': ciPlan, 'ci-apply': ciApply, 'break-glass': breakGlass };
 export type Persona = keyof typeof personas;
@@ -19,7 +19,7 @@ export type Data = Record<string, any>;
 /** One Vault node with Raft storage. */
 export class VaultServer {
   private readonly tokens = new Map<string, string>();
-  private folders = '';
+  private mounts = '';
 
   constructor(
     readonly address: string,
@@ -46,12 +46,12 @@ export class VaultServer {
     return this.tokens.get(as)!;
   }
 
-  /** Writes the policies that the stack `<env>-vault` has for these folders. */
-  async cover(folders: MountFolders): Promise<void> {
-    if (this.folders === JSON.stringify(folders)) return;
-    this.folders = JSON.stringify(folders);
+  /** Writes the policies that the stack `<env>-vault` has for these mounts. */
+  async cover(mounts: readonly CoveredMount[]): Promise<void> {
+    if (this.mounts === JSON.stringify(mounts)) return;
+    this.mounts = JSON.stringify(mounts);
     for (const [name, make] of Object.entries(personas)) {
-      await this.call('PUT', `sys/policies/acl/${name}`, { policy: make(scratchStack(), folders).hcl });
+      await this.call('PUT', `sys/policies/acl/${name}`, { policy: personaFor(make, mounts).hcl });
       const token = await this.call('POST', 'auth/token/create-orphan', {
         policies: [name],
         no_default_policy: true,

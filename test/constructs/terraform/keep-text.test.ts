@@ -8,7 +8,7 @@ import { fingerprint } from '../../../constructs/compliance/declared';
 import { KvEngine } from '../../../constructs/vault/engines/kv-engine';
 import { asked, text } from '../../../constructs/vault/engines/kv-field';
 import { Principal } from '../../../constructs/vault/principal';
-import { complianceFiles } from '../../../stacks/compliance-files';
+import { declaredIn } from '../../../stacks/compliance-files';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
 
 function shop() {
@@ -65,5 +65,5 @@ test('guardrails, the access report and the compliance job get the text of the u
   expect(policiesOf(stacks).get('app')?.rules).toMatchObject([{ path: 'shop/data/${a}' }]);
   expect(JSON.stringify(check(stacks, [], '2026-11-22'))).not.toContain('vault_generic_endpoint');
   const inVault = String(stacks[0]!.resources('vault_policy')[0]!.config['policy']);
-  expect(JSON.parse(complianceFiles('dev', [app])['expected.json']).policies).toEqual({ app: fingerprint(inVault) });
+  expect(declaredIn('dev', [app]).policies).toEqual({ app: fingerprint(inVault) });
 });

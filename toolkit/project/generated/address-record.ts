@@ -1,23 +1,28 @@
-import { recordOf } from '../../../checks/changes/record';
-import { isRecord, type ProjectRecord, recordFile } from '../../../synth/record';
 import { type FileKind, mark } from './file-kind';
+import { type ProjectRecord, isRecord, recordFile } from '../../../synth/record';
+import { recordOf } from '../../../checks/changes/record';
+import { removedMountsOf } from '../../synth/record';
 
 /** What the synthesis compares the next change with. */
 export const addressRecord: FileKind = {
   places: [recordFile],
-  files: ({ environments }, stacks, undeployable) => [
-    [recordFile, recordText(recordOf(environments, stacks, undeployable))],
+  files: (project, stacks, undeployable) => [
+    [
+      recordFile,
+      recordText({ ...recordOf(project.environments, stacks, undeployable), removedMounts: removedMountsOf(project) }),
+    ],
   ],
   isMarked: isRecord,
 };
 
-export function recordText({ fields, environments }: ProjectRecord): string {
+export function recordText({ fields, environments, removedMounts = {} }: ProjectRecord): string {
   const note = `${mark} The synthesis compares the program with it, and refuses changes that an apply cannot complete.`;
   const members = [
     `"//": ${JSON.stringify(note)}`,
     '"version": 2',
     `"fields": ${linesOf(fields, 2, '  ')}`,
     `"environments": ${linesOf(environments, 3, '  ')}`,
+    ...(Object.keys(removedMounts).length > 0 ? [`"removedMounts": ${linesOf(removedMounts, 2, '  ')}`] : []),
   ];
   return `{\n  ${members.join(',\n  ')}\n}\n`;
 }

@@ -19,7 +19,7 @@ export type GeneratedFiles = ReadonlyMap<string, string>;
 const kinds = [manifests, checkovWaivers, accessPages, addressRecord, pipelines, terraformConfiguration, alertPages];
 
 /**
- * Returns all files that commands write and a project commits. It neither reads nor writes the project's folder.
+ * Returns all files that commands write and a project commits. It writes nothing.
  *
  * @param stacks Of all environments.
  * @param undeployable Names of the environments that cannot have been deployed. @default - none

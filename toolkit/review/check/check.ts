@@ -1,18 +1,19 @@
-import { refusalsSince } from '../../../checks/changes/refusals';
-import { exceptUndeployed, stillUndeployable } from '../../../checks/changes/undeployed';
+import { type Report, exitCodeOf, hasMistakes, jsonOf, textOf } from './report';
+import { UserError } from '../../../constructs/user-error';
 import { checkStacks } from '../../../checks/guardrails/check';
 import { colour } from '../../../cli/terminal/colour';
-import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
+import { exceptUndeployed, stillUndeployable } from '../../../checks/changes/undeployed';
 import { findProjectRoot } from '../../../synth/project-root';
+import { generatedFiles, staleGeneratedFiles } from '../../project/generated/generated-files';
+import { loadProject } from '../../../synth/load-project';
 import { missingChecksums } from '../../../synth/provider-checksums';
 import { readRecord } from '../../../synth/record';
+import { refusalsSince } from '../../../checks/changes/refusals';
 import { synthesize } from '../../../synth/synthesize';
-import { generatedFiles, staleGeneratedFiles } from '../../project/generated/generated-files';
-import { writeFiles } from '../../project/generated/stale-files';
-import { unapproved } from './approvals';
-import { exitCodeOf, hasMistakes, jsonOf, type Report, textOf } from './report';
+import { synthesizeApproved } from '../../checks/changes/removed-mounts';
 import { typeErrors } from './types';
+import { unapproved } from './approvals';
+import { writeFiles } from '../../project/generated/stale-files';
 
 interface CheckOptions {
   readonly write?: boolean;
@@ -50,9 +51,9 @@ function checkedStacks(
   approvals: readonly string[],
 ): Omit<Report, 'typeErrors' | 'written'> & { readonly failure?: unknown } {
   try {
-    const project = loadProject();
-    const recorded = readRecord(project.root);
-    const { stacks } = synthesize({ project });
+    const loaded = loadProject();
+    const recorded = readRecord(loaded.root);
+    const { project, stacks } = synthesizeApproved(loaded, recorded, approvals);
     const refusals = refusalsSince(recorded, project.environments, stacks);
     return {
       synthesized: true,
