@@ -56,6 +56,8 @@ export { PkiExternalRoot, type PkiExternalRootProps } from './constructs/vault/e
 export { PkiIntermediate, type PkiIntermediateProps } from './constructs/vault/engines/pki-intermediate';
 export { PkiRole, type PkiRoleProps } from './constructs/vault/engines/pki-role';
 export { PkiRoot, type PkiRootProps } from './constructs/vault/engines/pki-root';
+export { SshEngine, type SshEngineProps } from './constructs/vault/engines/ssh-engine';
+export { SshRole, type SshRoleProps } from './constructs/vault/engines/ssh-role';
 export { TransitEngine, type TransitEngineProps } from './constructs/vault/engines/transit-engine';
 export { TransitKey, type TransitKeyProps } from './constructs/vault/engines/transit-key';
 export { Grant } from './constructs/vault/grant';

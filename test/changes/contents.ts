@@ -10,6 +10,7 @@ export type Contents = ReadonlyMap<string, Data>;
 /** Endpoints of each type of mount. One that ends with a slash is a list. */
 const endpoints: Readonly<Record<string, readonly string[]>> = {
   kv: ['config', 'metadata/'],
+  ssh: ['roles/'],
   transit: ['keys/'],
   database: ['config/', 'roles/', 'static-roles/'],
   aws: ['config/root', 'roles/'],

@@ -14,6 +14,7 @@ import { asked } from '../../constructs/vault/engines/kv-field';
 import { PkiExternalRoot } from '../../constructs/vault/engines/pki-external-root';
 import { PkiIntermediate } from '../../constructs/vault/engines/pki-intermediate';
 import { PkiRoot } from '../../constructs/vault/engines/pki-root';
+import { SshEngine } from '../../constructs/vault/engines/ssh-engine';
 import { TransitEngine } from '../../constructs/vault/engines/transit-engine';
 import { SecretSource } from '../../constructs/vault/secret-source';
 import { shopRootPem } from '../constructs/vault/engines/pki-certificates';
@@ -62,6 +63,14 @@ export const engines: Samples = {
   TransitKeyProps: {
     props: () => ({ type: 'aes256-gcm96', rotation: Duration.days(30) }),
     make: (stack, props) => new TransitEngine(stack, 'transit', { path: 'shop/transit' }).key('orders', props),
+  },
+  SshEngineProps: {
+    props: () => ({ path: 'shop/ssh' }),
+    make: (stack, props) => new SshEngine(stack, 'ssh', props),
+  },
+  SshRoleProps: {
+    props: () => ({ users: ['deploy'], extensions: ['permit-pty'] }),
+    make: (stack, props) => new SshEngine(stack, 'ssh', { path: 'shop/ssh' }).role('deploy', props),
   },
   DatabaseEngineProps: {
     props: () => ({ path: 'shop/db', maxTtl: Duration.hours(24) }),

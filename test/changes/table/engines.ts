@@ -9,7 +9,7 @@ const azure = {
   tenantId: '22222222-2222-2222-2222-222222222222',
 };
 
-/** KV, transit, AWS and Azure. */
+/** KV, transit, SSH, AWS and Azure. */
 export const engines: readonly Subject[] = [
   subject<s.KvEngineProps>({
     construct: 'KvEngine',
@@ -54,6 +54,23 @@ export const engines: readonly Subject[] = [
     props: { type: ['ed25519', 'ecdsa-p256'], rotation: ['manual', days(2)] },
     elsewhere: { minDecryptionVersion: 'key-versions.ts' },
     refused: [...holdsData, 'type'],
+  }),
+  subject<s.SshEngineProps>({
+    construct: 'SshEngine',
+    base: ({ name }) => ({ path: name }),
+    make: ({ scope }, props) => new s.SshEngine(scope, 'ssh', props).role('deploy', { users: ['deploy'] }),
+    props: { ...mountProps, keyType: ['ecdsa-p384', 'rsa-4096'] },
+    refused: [...holdsData, 'keyType'],
+  }),
+  subject<s.SshRoleProps>({
+    construct: 'SshRole',
+    base: () => ({ users: ['deploy'] }),
+    make: ({ shared, name }, props) => shared.ssh().role(name, props),
+    props: {
+      users: [['deploy', 'backup'], ['backup']],
+      ttl: [minutes(5), hours(24)],
+      extensions: [['permit-port-forwarding', 'permit-pty'], []],
+    },
   }),
   subject<s.AwsEngineProps>({
     construct: 'AwsEngine',

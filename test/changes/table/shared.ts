@@ -55,6 +55,7 @@ export function sharedIn(scope: Construct, at: Addresses) {
     other: connection('other'),
     kv: once(() => new s.KvEngine(scope, 'kv', { path: 'shop/kv' })),
     transit: once(() => new s.TransitEngine(scope, 'transit', { path: 'transit' })),
+    ssh: once(() => new s.SshEngine(scope, 'ssh', { path: 'shop/ssh' })),
     awsEngine: once(() => new s.AwsEngine(scope, 'aws-engine', { path: 'shop/aws', region: 'eu-central-1' })),
     kubernetes: once(() => new s.KubernetesAuth(scope, 'kubernetes')),
     secondCluster: once(() => new s.KubernetesAuth(scope, 'second', { path: 'shop/second' })),
