@@ -7,6 +7,7 @@ import { mountsOf } from '../../checks/access/mounts';
 import { refusedResources } from '../../checks/changes/changed-resources';
 import { entryOf } from '../../checks/changes/record';
 import { dataSurvives, protectedTypes } from '../../checks/guardrails/rules/data-survives';
+import { consequencesOf } from '../../cli/plan/consequences';
 import { Acl } from '../../constructs/vault/acl/acl';
 import { declaredIn } from '../../stacks/compliance-files';
 import type { Block } from '../../synth/terraform-json';
@@ -26,6 +27,7 @@ function resultsOf(type: string, config: Block, at: string) {
     needsApproval: protectedTypes.includes(type),
     removed: refusals({}),
     replaced: refusals(resource(type, { ...config, local: true })),
+    review: consequencesOf(stack.part, [{ type, action: 'delete', path: 'it', attributes: [] } as never]),
     compliance: expectedLogins((add) => add(type, config)),
   };
 }
@@ -54,6 +56,7 @@ test.each(dedicatedMounts)(
       needsApproval: true,
       removed: [expect.stringContaining('It is removed.')],
       replaced: [expect.stringContaining('Terraform would replace it')],
+      review: [expect.stringContaining('revokes')],
       compliance: isAuth ? { 'shop/x': {} } : {},
     });
   },

@@ -1,13 +1,14 @@
 // Refusals that need a plan, and so the live state. docs/operation/changes.md lists them.
-import { shellWord } from '../../../checks/changes/refusal';
-import { protectedTypes } from '../../../checks/guardrails/rules/data-survives';
 import { type Identity, identityOf, isMount, named } from '../../../constructs/terraform/identity';
+import { type Plan, type ResourceChange } from '../../clients/terraform';
+import { type SynthesizedStack } from '../../../synth/synthesized-stack';
+import { type VaultClient, encodedPath } from '../../clients/vault';
 import { UserError } from '../../../constructs/user-error';
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import type { Plan, ResourceChange } from '../../clients/terraform';
-import { encodedPath, type VaultClient } from '../../clients/vault';
-import { changedResources } from '../../review/plan/changed-resource';
 import { changedAdoptions } from './changed-adoptions';
+import { changedResources } from '../../review/plan/changed-resource';
+import { protectedTypes } from '../../../checks/guardrails/rules/data-survives';
+import { shellWord } from '../../../checks/changes/refusal';
+import { vaultResources } from '../constructs/vault/internal/kinds/lookup';
 
 /** A resource of a plan, with the identities of its object before and after the apply. */
 interface Planned extends ResourceChange {
@@ -116,13 +117,9 @@ async function forbiddenDeletions(all: readonly Planned[], connect: () => VaultC
     );
 }
 
-/** Types that Vault creates or overwrites with the same request, and whose identity is the path that reads them. */
-const overwritten =
-  /^vault_(policy|password_policy|[a-z]+_auth_backend_role|ldap_auth_backend_(group|user)|[a-z]+_secret_backend_(static_)?role)$/;
-
 async function overwrites(all: readonly Planned[], connect: () => VaultClient): Promise<readonly string[]> {
   const created = all.filter(
-    ({ type, change, is }) => change.actions.join() === 'create' && is && overwritten.test(type),
+    ({ type, change, is }) => change.actions.join() === 'create' && is && vaultResources.get(type)?.overwrites,
   );
   if (created.length === 0) return [];
   const vault = connect();

@@ -1,31 +1,32 @@
-import { rmSync } from 'node:fs';
-import { resolve } from 'node:path';
-import type { App } from 'cdktf';
-import { coreParts } from '../../../checks/changes/steps';
-import { protectedTypes } from '../../../checks/guardrails/rules/data-survives';
-import type { Environment } from '../../../config/environment';
-import { suggestion } from '../../../constructs/suggestion';
-import { UserError } from '../../../constructs/user-error';
-import { ciRoleArns } from '../../../stacks/ci';
+import { type App } from 'cdktf';
+import { type Environment } from '../../../config/environment';
+import { type StateObject, objectsOf } from './state-objects';
+import { type SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ApplyRecords } from '../../review/plan/apply-records';
 import { EmptiedStack } from '../../../stacks/emptied-stack';
-import { loadProject } from '../../../synth/load-project';
-import { defaultOutdir } from '../../../synth/outdir';
-import { readRecord } from '../../../synth/record';
-import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
-import { synthesizeApp } from '../../../synth/synthesize-app';
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { UserError } from '../../../constructs/user-error';
+import { VaultRemoval } from './vault-removal';
 import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn, hasAssumed } from '../../clients/aws';
-import { terraformVersion } from '../../clients/terraform';
+import { ciRoleArns } from '../../../stacks/ci';
 import { connect } from '../../clients/vault-connection';
-import { ApplyRecords } from '../../review/plan/apply-records';
+import { coreParts } from '../../../checks/changes/steps';
+import { counted, printable, table } from '../../text';
+import { defaultOutdir } from '../../../synth/outdir';
+import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
+import { loadProject } from '../../../synth/load-project';
+import { protectedTypes } from '../../../checks/guardrails/rules/data-survives';
+import { readRecord } from '../../../synth/record';
+import { refuseWhileUsed } from './stack-users';
+import { refuseWithoutAccess } from '../apply/apply';
+import { resolve } from 'node:path';
+import { rmSync } from 'node:fs';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
-import { counted, printable, table } from '../../text';
-import { refuseWithoutAccess } from '../apply/apply';
-import { refuseWhileUsed } from './stack-users';
-import { objectsOf, type StateObject } from './state-objects';
-import { VaultRemoval } from './vault-removal';
+import { suggestion } from '../../../constructs/suggestion';
+import { synthesizeApp } from '../../../synth/synthesize-app';
+import { terraformVersion } from '../../clients/terraform';
+import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 
 /**
  * Deletes what one stack has deployed: its leases and tokens, then its objects. It works from the state, so the program does not need to
@@ -149,20 +150,11 @@ async function allowedRemoval(
   );
 }
 
-/** What outlives a stack that has a resource of this type. */
-const outliving: Readonly<Record<string, string>> = {
-  vault_database_secret_backend_connection:
-    "Vault's own users in the databases. Nobody has their passwords, so drop them",
-  vault_database_secret_backend_static_role: 'the database users of static roles, with their last passwords',
-  vault_pki_secret_backend_role: 'issued certificates, until they expire. Nobody can revoke them',
-  vault_aws_secret_backend_role: 'issued AWS sessions, until they expire',
-};
-
 function announcement(part: string, objects: readonly StateObject[]): string {
   const types = [...new Set(objects.map(({ type }) => type))].sort();
   const holders = objects.filter(({ type }) => protectedTypes.includes(type));
   const kept = [
-    ...types.flatMap((type) => outliving[type] ?? []),
+    ...types.flatMap((type) => vaultResources.get(type)?.leavesBehind ?? []),
     ...(part === 'monitoring' ? ['the EBS volume of Prometheus'] : []),
   ];
   const list = (title: string, lines: readonly string[]) =>

@@ -1,17 +1,11 @@
-import { UserError } from '../../../constructs/user-error';
-import type { KvFields } from '../../../constructs/vault/engines/kv-field';
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { type DeclaredSecret, type Outcome, type SecretStatus, type Values, declaredSecrets, readStatus, writeVersion } from '../../operate/secrets/secrets';
+import { type KvFields } from '../../../constructs/vault/engines/kv-field';
+import { type SynthesizedStack } from '../../../synth/synthesized-stack';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
+import { UserError } from '../../../constructs/user-error';
+import { createdMount } from '../../checks/owners/mounts';
 import { reasons } from '../../operate/secrets/secret-status';
-import {
-  type DeclaredSecret,
-  declaredSecrets,
-  type Outcome,
-  readStatus,
-  type SecretStatus,
-  type Values,
-  writeVersion,
-} from '../../operate/secrets/secrets';
+import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
 
 /** A secret or a configuration that can get its first values from `seed`. */
 export interface Seedable {
@@ -94,16 +88,13 @@ export function seedableSecret(secret: DeclaredSecret): Seedable {
 
 /** Configurations with credentials that Terraform would store in its state: the OIDC client, and the Azure application of Vault. */
 export function seedableRoots(stacks: readonly SynthesizedStack[]): readonly Seedable[] {
-  return stacks.flatMap((stack) => {
-    const oidc = stack.resources('vault_jwt_auth_backend').filter(({ config }) => config['type'] === 'oidc');
-    const azure = stack.resources('vault_azure_secret_backend');
-    return [
-      ...oidc.map(({ config }) => seedableRoot(`auth/${config['path']}`, stack.name, 'oidc_client')),
-      ...azure.map(({ config }) =>
-        seedableRoot(String(config['path']), stack.name, 'client', `${config['path']}/rotate-root`),
-      ),
-    ];
-  });
+  return stacks.flatMap((stack) =>
+    stack.allResources().flatMap((resource) => {
+      const client = vaultResources.get(resource.type)?.seeded?.(resource.config);
+      const mount = client && createdMount(stack, resource);
+      return mount ? seedableRoot(mount, stack.name, client.prefix, client.rotate && `${mount}/${client.rotate}`) : [];
+    }),
+  );
 }
 
 /**

@@ -1,17 +1,18 @@
 // Decides which objects of a Vault belong to the chosen mounts, and declares them.
 
-import type { Data, LiveAuth, LivePolicy, VaultContents } from '../../../checks/access/live/contents';
-import { UserError } from '../../../constructs/user-error';
+import { type Data, type LiveAuth, type LivePolicy, type VaultContents } from '../../../checks/access/live/contents';
+import { type DeclaredPrincipal, declarePrincipal } from './principals';
+import { type LiveEngine } from './read-engine';
 import { Adoption } from './adoption';
 import { AuthMethods } from './auth-methods';
+import { UserError } from '../../../constructs/user-error';
+import { declareEngineRoles, declareLogin } from './roles';
 import { declareKv } from './kv';
 import { declareMount, declareTransit } from './mounts';
-import { isForImport } from './needed-policy';
 import { documentOf } from './policy-text';
-import { type DeclaredPrincipal, declarePrincipal } from './principals';
-import type { LiveEngine } from './read-engine';
+import { engineKind } from '../../constructs/vault/internal/kinds/lookup';
+import { isForImport } from './needed-policy';
 import { roleKinds } from './role-kinds';
-import { declareEngineRoles, declareLogin } from './roles';
 
 export interface Chosen {
   readonly engines: readonly LiveEngine[];
@@ -68,12 +69,14 @@ export function adoptionOf(
 
 function declareContents(adoption: Adoption, engine: LiveEngine): void {
   const { path, type, options, others = [] } = engine;
-  if (type === 'kv' && options['version'] === '2') declareKv(adoption, engine);
+  const { kvVersion } = engineKind(type, options);
+  // `KvEngine` would replace a mount of the older type `generic`.
+  if (kvVersion === 2 && type === 'kv') declareKv(adoption, engine);
   else if (type === 'transit') declareTransit(adoption, engine);
   else if (roleKinds.has(type)) {
     const mount = declareMount(adoption, engine);
     if (mount) declareEngineRoles(adoption, engine, mount);
-  } else if (type === 'kv' || type === 'generic') {
+  } else if (kvVersion === 1) {
     adoption.leftAlone.set(
       `sys/mounts/${path}`,
       'Version 1 of KV does not return the names of fields without their values.',

@@ -1,7 +1,10 @@
-import type { Data, LiveMount } from '../../../checks/access/live/contents';
-import type { PolicyRule } from '../../../constructs/vault/acl/rule';
+import { type Data, type LiveMount } from '../../../checks/access/live/contents';
+import { type ImportedContents } from '../../constructs/vault/internal/kinds/kind';
+import { type OnProgress, type Reader } from '../../review/live/reader';
+import { type PolicyRule } from '../../../constructs/vault/acl/rule';
+import { engineKind } from '../../constructs/vault/internal/kinds/lookup';
+import { engineKinds } from '../../constructs/vault/internal/kinds/index';
 import { folderRules } from '../../review/live/least-policy';
-import type { OnProgress, Reader } from '../../review/live/reader';
 
 export interface NamedData {
   readonly name: string;
@@ -25,35 +28,8 @@ export interface LiveEngine extends LiveMount {
   readonly others?: readonly (readonly [path: string, reason: string])[];
 }
 
-/** What the import reads from one type of engine. Paths are relative to the mount. */
-interface EngineKind {
-  /** Path of the configuration. @default - none is read */
-  readonly config?: string;
-  /** Whether it has KV secrets. @default false */
-  readonly hasSecrets?: boolean;
-  /** Folder with its roles or keys. @default - none */
-  readonly items?: string;
-  /** Folders that are only listed, each with the reason why its objects cannot be imported. @default - none */
-  readonly others?: Readonly<Record<string, string>>;
-}
-
-const kinds: ReadonlyMap<string, EngineKind> = new Map(
-  Object.entries({
-    'kv-v2': { config: 'config', hasSecrets: true },
-    transit: { items: 'keys' },
-    database: {
-      items: 'roles',
-      others: {
-        config: 'Only Vault has the password of a connection.',
-        'static-roles': 'The import of a static role is not supported.',
-      },
-    },
-    pki: { items: 'roles', others: { issuers: 'Terraform cannot import an authority with its key.' } },
-  }),
-);
-
-function kindOf({ type, options }: LiveMount): EngineKind {
-  return kinds.get(type === 'kv' && options['version'] === '2' ? 'kv-v2' : type) ?? {};
+function importedFrom({ type, options }: LiveMount): ImportedContents {
+  return engineKind(type, options).imported ?? {};
 }
 
 /** Reads the contents of an engine. It reads nothing from a type that cannot be imported, such as version 1 of KV. */
@@ -64,7 +40,7 @@ export async function readEngine(
   onProgress: OnProgress,
 ): Promise<LiveEngine> {
   const { path } = mount;
-  const { config, hasSecrets, items, others = {} } = kindOf(mount);
+  const { config, hasSecrets, items, others = {} } = importedFrom(mount);
   const listed = Object.entries(others).map(async ([folder, reason]) =>
     (await reader.list(`${path}/${folder}`)).map((name) => [`${path}/${folder}/${name}`, reason] as const),
   );
@@ -83,7 +59,8 @@ export function engineRules(path: string, mount: LiveMount | undefined, withSecr
     path: `${path}/${below}`,
     capabilities,
   });
-  return (mount ? [kindOf(mount)] : [...kinds.values()]).flatMap(({ config, hasSecrets, items, others = {} }) => [
+  const contents = mount ? [importedFrom(mount)] : engineKinds.flatMap(({ imported }) => imported ?? []);
+  return contents.flatMap(({ config, hasSecrets, items, others = {} }) => [
     ...Object.keys(others).map((folder) => rule(folder, 'list')),
     ...(config ? [rule(config, 'read')] : []),
     ...(hasSecrets && withSecrets ? [rule('metadata/*', 'read', 'list'), rule('subkeys/*', 'read')] : []),

@@ -1,3 +1,4 @@
+import { typesAt } from '../../constructs/vault/internal/kinds/lookup';
 import type { ChangedResource } from './changed-resource';
 
 /** What an apply does beside changing resources. Terraform shows only the changed attributes. */
@@ -39,12 +40,12 @@ const consequences: readonly {
     sentence: 'the number of kept versions changes. If it becomes lower, Vault deletes older ones',
   },
   {
-    type: /^(vault_mount|vault_\w+_secret_backend)$/,
+    type: new RegExp(`^(${typesAt('engine').join('|')})$`),
     action: /delete|replace/,
     sentence: 'Vault deletes everything in the secrets engine, and revokes its leases',
   },
   {
-    type: /^vault_(\w+_)?auth_backend$/,
+    type: new RegExp(`^(${typesAt('auth method').join('|')})$`),
     action: /delete|replace/,
     sentence: 'Vault revokes all tokens of the auth method',
   },

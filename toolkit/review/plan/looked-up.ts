@@ -1,8 +1,8 @@
 import { type Block, blocks } from '../../../synth/terraform-json';
+import { createsMount } from '../../constructs/vault/internal/kinds/lookup';
 
-/** Objects that later stacks find by name, without remote state. A new one of the same name has another ID, and none of their contents. */
-const types =
-  /^(vault_(mount|identity_group|(\w+_)?auth_backend|\w+_secret_backend)|kubernetes_namespace(_v1)?|aws_eks_cluster)$/;
+/** Objects besides mounts that later stacks find by name, without remote state. A new one of the same name has another ID, and none of their contents. */
+const types = /^(vault_identity_group|kubernetes_namespace(_v1)?|aws_eks_cluster)$/;
 
 /**
  * Identifies an object of an earlier stack, if a later stack can depend on it by name.
@@ -11,9 +11,9 @@ const types =
  * @param attributes From a state or a plan.
  */
 export function lookedUp(json: string, type: string, attributes: Block | null | undefined): string | undefined {
-  if (!attributes || !types.test(type)) return undefined;
+  if (!attributes || !(createsMount(type) || types.test(type))) return undefined;
   const [metadata] = type.startsWith('kubernetes_') ? blocks(attributes['metadata']) : [];
-  const name = metadata?.['name'] ?? attributes['path'] ?? attributes['name'];
+  const name = metadata?.['name'] ?? attributes['path'] ?? attributes['backend'] ?? attributes['name'];
   // Alone, or as a part of a path. Inside Helm values, the closing quote is escaped.
   if (![`"${name}"`, `"${name}\\"`, `"${name}/`, `/${name}/`].some((text) => json.includes(text))) return undefined;
   return JSON.stringify([

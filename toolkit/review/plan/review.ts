@@ -1,11 +1,12 @@
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { waves } from '../../../synth/waves';
 import { type ChangedResource, changedResources } from './changed-resource';
+import { type PlannedStack, isNew } from './planned-stack';
+import { type SynthesizedStack } from '../../../synth/synthesized-stack';
 import { consequencesOf, vaultChanges } from './consequences';
 import { notAnalysed } from './not-analysed';
 import { plannedAccess } from './planned-access';
 import { plannedDeliveries } from './planned-deliveries';
-import { isNew, type PlannedStack } from './planned-stack';
+import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
+import { waves } from '../../../synth/waves';
 
 /** A fact that needs the decision of a person, with all environments that share it. */
 export interface Fact {
@@ -232,9 +233,6 @@ const permissionTypes = new RegExp(
 /** Helm releases with admission rules. */
 const permissionReleases = /^(admission|node-isolation|public-ingress|release-policy)\//;
 const permissionAttributes = /^(policy|assume_role_policy|inline_policy|ingress|vpc_config)$/;
-/** What credentials, certificates and keys of secrets engines are good for, and whose identities Vault accepts. */
-const vaultPermissionTypes =
-  /^vault_(\w+_secret_backend_(static_)?role|transit_secret_backend_key|(jwt|github)_auth_backend|\w+_auth_backend_(config|client))$/;
 const vaultSettings = /(^|_)(ttl|period|description|tune)$/;
 
 function permissionOf({ action, type, path, attributes }: ChangedResource): string | undefined {
@@ -242,7 +240,7 @@ function permissionOf({ action, type, path, attributes }: ChangedResource): stri
   const changed = attributes.map(({ name }) => name).filter((name) => !/^tags/.test(name));
   const changes = (names: readonly string[]) =>
     names.length > 0 ? `${type} changes its ${names.join(', ')}` : undefined;
-  if (vaultPermissionTypes.test(type)) return changes(changed.filter((name) => !vaultSettings.test(name)));
+  if (vaultResources.get(type)?.setsPermissions) return changes(changed.filter((name) => !vaultSettings.test(name)));
   if (type === 'aws_secretsmanager_secret' && attributes.some(({ name }) => name === 'tags')) {
     return "the holder's key or the threshold changes";
   }

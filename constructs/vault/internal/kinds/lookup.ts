@@ -106,6 +106,11 @@ export function createsMount(resourceType: string): boolean {
   return place === 'engine' || place === 'auth method';
 }
 
+/** Returns the resource types that write to a place. */
+export function typesAt(place: Place): readonly string[] {
+  return [...vaultResources].flatMap(([type, resource]) => (resource.place === place ? type : []));
+}
+
 /** The mount that a resource creates or writes into. */
 export interface ResourceMount {
   readonly isAuthMethod: boolean;

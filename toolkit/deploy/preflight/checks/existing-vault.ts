@@ -1,16 +1,18 @@
-import { failure, ok, warning } from '../../../../checks/compliance/finding';
-import type { Environment } from '../../../../config/environment';
-import { hasCluster } from '../../../../config/parts';
-import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
-import { blocks } from '../../../../synth/terraform-json';
+import { type Check } from '../../../operate/doctor/check';
+import { type Environment } from '../../../../config/environment';
+import { type SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { ambient } from '../../../ambient';
-import { findCluster } from '../../../clients/kubectl';
-import { connect, reach } from '../../../clients/vault-connection';
-import type { Check } from '../../../operate/doctor/check';
-import { vault as unsealed } from '../../../operate/doctor/checks/vault';
-import { storedState } from '../../../terraform/state-store';
-import { counted } from '../../../text';
+import { blocks } from '../../../../synth/terraform-json';
 import { compareVersions } from '../../../version';
+import { connect, reach } from '../../../clients/vault-connection';
+import { counted } from '../../../text';
+import { failure, ok, warning } from '../../../../checks/compliance/finding';
+import { findCluster } from '../../../clients/kubectl';
+import { hasCluster } from '../../../../config/parts';
+import { identityOf, named } from '../../../constructs/terraform/identity';
+import { storedState } from '../../../terraform/state-store';
+import { typesAt } from '../../../constructs/vault/internal/kinds/lookup';
+import { vault as unsealed } from '../../../operate/doctor/checks/vault';
 
 /** The oldest version of Vault that Strongroom is tested with. */
 const OLDEST = '1.21.0';
@@ -32,13 +34,13 @@ const version: Check = {
   },
 };
 
-/** Objects whose names all users of a Vault share: the types of their resources, the argument with the name, and where Vault lists them. */
+/** Objects whose names all users of a Vault share: the types of their resources, and where Vault lists them. */
 const shared = [
-  ['mount', /^vault_(mount|(aws|azure)_secret_backend)$/, 'path', 'sys/mounts'],
-  ['auth method', /^vault_((jwt|github)_)?auth_backend$/, 'path', 'sys/auth'],
-  ['policy', /^vault_policy$/, 'name', 'sys/policies/acl?list=true'],
-  ['group', /^vault_identity_group$/, 'name', 'identity/group/name?list=true'],
-] as const;
+  { kind: 'mount', types: typesAt('engine'), path: 'sys/mounts' },
+  { kind: 'auth method', types: typesAt('auth method'), path: 'sys/auth' },
+  { kind: 'policy', types: ['vault_policy'], path: 'sys/policies/acl?list=true' },
+  { kind: 'group', types: ['vault_identity_group'], path: 'identity/group/name?list=true' },
+];
 
 const names: Check = {
   id: 'vault-names',
@@ -50,15 +52,15 @@ const names: Check = {
     const inside = stacks.filter((stack) => stack.uses('vault'));
     const created = (await Promise.all(inside.map((stack) => toCreate(environment, stack)))).flat();
     const taken: string[] = [];
-    for (const [kind, types, argument, path] of shared) {
+    for (const { kind, types, path } of shared) {
       const { data = {} } = await vault
         .expect('GET', path)
         .catch((error) => (error.status === 404 ? {} : Promise.reject(error)));
       const listed: readonly string[] = path.endsWith('list=true') ? (data.keys ?? []) : Object.keys(data);
       const existing = new Set(listed.map((name) => name.replace(/\/$/, '').toLowerCase()));
       for (const { type, config } of created) {
-        if (types.test(type) && existing.has(String(config[argument]).toLowerCase()))
-          taken.push(`${kind} ${config[argument]}`);
+        const name = types.includes(type) && identityOf(named(type, config))?.names[0];
+        if (name && existing.has(name.toLowerCase())) taken.push(`${kind} ${name}`);
       }
     }
     if (taken.length === 0) return ok(`no conflict with ${counted(created.length, 'new object')}`);
