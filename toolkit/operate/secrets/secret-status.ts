@@ -58,7 +58,11 @@ const metadata = z.object({
 /** Reads the metadata and the names of the fields. @throws UserError if the metadata does not come from a stack. */
 export async function readStatus(vault: VaultClient, secret: DeclaredSecret, now = new Date()): Promise<SecretStatus> {
   const { mount, name, path, stack, labels: declared } = secret;
-  const answer = await vault.expect('GET', `${mount}/metadata/${name}`);
+  const answer = await vault.expect('GET', `${mount}/metadata/${name}`).catch(async (error) => {
+    // No policy has rules for a mount that is not applied yet.
+    const isRefused = error instanceof VaultRefusal && error.status === 403;
+    throw isRefused && (await lacksMount(vault, mount)) ? new VaultRefusal(404, `Vault has no mount ${mount}`) : error;
+  });
   const { data, error } = metadata.safeParse(answer.data);
   if (!data)
     throw new UserError(`${path}: its metadata has no valid ${error.issues[0]?.path.join('.')}. Apply ${stack} again.`);
@@ -78,6 +82,12 @@ export async function readStatus(vault: VaultClient, secret: DeclaredSecret, now
       !isApplied && `${path} has another declaration in Vault than in the program. Apply ${stack}`,
     ),
   };
+}
+
+/** @returns false if the token cannot list the mounts. */
+async function lacksMount(vault: VaultClient, mount: string): Promise<boolean> {
+  const mounts = (await vault.call('GET', 'sys/mounts')).body?.data ?? {};
+  return 'sys/' in mounts && !(`${mount}/` in mounts);
 }
 
 async function statusOf(
