@@ -1,16 +1,16 @@
-import { type Deployment } from './lab/deployment';
-import { type Lab } from './lab/lab';
-import { type Lane, type Variant, absent, declare, mustBeRefused } from './lanes';
-import { type Outcome } from './lab/terraform';
-import { type Persona } from './lab/vault-server';
-import { type Program, type Refused, coveredAfter, programOf, refusalsOf } from './program';
-import { type Say } from '../e2e/results';
-import { Clients } from './clients';
-import { Construct } from 'constructs';
-import { comparable, contentsOf, differences } from './contents';
-import { follow, leadsThere, needsBreakGlass } from './steps';
 import { isDeepStrictEqual } from 'node:util';
+import { Construct } from 'constructs';
+import type { Say } from '../e2e/results';
+import { Clients } from './clients';
+import { comparable, contentsOf, differences } from './contents';
 import { isValid } from './generator';
+import type { Deployment } from './lab/deployment';
+import type { Lab } from './lab/lab';
+import type { Outcome } from './lab/terraform';
+import type { Persona } from './lab/vault-server';
+import { absent, declare, type Lane, mustBeRefused, type Variant } from './lanes';
+import { coveredAfter, type Program, programOf, type Refused, refusalsOf } from './program';
+import { follow, leadsThere, needsBreakGlass } from './steps';
 import { sharedIn } from './table/shared';
 
 /** What became of the edits of a lane. It leaves the program at its first fault. */

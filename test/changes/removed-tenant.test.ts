@@ -1,12 +1,13 @@
 // Follows the steps of the refusal of a removed tenant, with Vault, Terraform and PostgreSQL.
-import { Folder, config, smallProject } from '../toolkit/review/check/small-project';
-import { Lab } from './lab/lab';
+
+import { spawnSync } from 'node:child_process';
 import { emulatedAccount } from '../../bench/emulated-account';
 import { fakeTerraform } from '../cli/fake-terraform';
-import { mountsWith } from '../policies/persona';
 import { runProgram } from '../cli/run-program';
-import { spawnSync } from 'node:child_process';
 import { testUnless } from '../conditions';
+import { mountsWith } from '../policies/persona';
+import { config, Folder, smallProject } from '../toolkit/review/check/small-project';
+import { Lab } from './lab/lab';
 
 const tenant = (host: string, ca: string) => `
     const s = require('strongroom');

@@ -7,10 +7,10 @@ import { mountsOf } from '../../checks/access/mounts';
 import { refusedResources } from '../../checks/changes/changed-resources';
 import { entryOf } from '../../checks/changes/record';
 import { dataSurvives, protectedTypes } from '../../checks/guardrails/rules/data-survives';
-import { consequencesOf } from '../../cli/plan/consequences';
 import { Acl } from '../../constructs/vault/acl/acl';
 import { declaredIn } from '../../stacks/compliance-files';
 import type { Block } from '../../synth/terraform-json';
+import { consequencesOf } from '../../toolkit/review/plan/consequences';
 import { findings, resource, stackOf } from './guardrails/findings';
 import { dedicatedMounts } from './mount-resources';
 

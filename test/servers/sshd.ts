@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
-import { Child } from '../../cli/clients/process';
+import { Child } from '../../toolkit/clients/process';
 import { freePort, isTaken } from './port';
 
 const SSHD = '/usr/sbin/sshd';

@@ -1,13 +1,13 @@
-import { type CoveredMount } from '../../../policies/mounts';
-import { type Method, VaultClient } from '../../../toolkit/clients/vault';
-import { type Tool } from '../../../toolkit/toolchain/tool';
+import { rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { breakGlass } from '../../../policies/break-glass';
 import { ciApply } from '../../../policies/ci-apply';
 import { ciPlan } from '../../../policies/ci-plan';
+import type { CoveredMount } from '../../../policies/mounts';
 import { people } from '../../../policies/names';
+import { type Method, VaultClient } from '../../../toolkit/clients/vault';
+import type { Tool } from '../../../toolkit/toolchain/tool';
 import { personaFor } from '../../policies/persona';
-import { rmSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { startRaftVault } from '../../servers/raft-vault';
 
 const personas = { 'ci-plan': ciPlan, 'ci-apply': ciApply, 'break-glass': breakGlass };

@@ -1,6 +1,6 @@
 import { policiesOf } from '../../../checks/access/principals';
 import { synthesize } from '../../../synth/synthesize';
-import { config, smallProject } from '../../cli/check/small-project';
+import { config, smallProject } from '../../toolkit/review/check/small-project';
 
 test('CI keeps its rules for a removed mount, until another mount takes the path', async () => {
   const grant = 'key.grantRead(till);';

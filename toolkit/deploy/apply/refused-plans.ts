@@ -1,14 +1,15 @@
 // Refusals that need a plan, and so the live state. docs/operation/changes.md lists them.
-import { type Identity, identityOf, isMount, named } from '../../../constructs/terraform/identity';
-import { type Plan, type ResourceChange } from '../../clients/terraform';
-import { type SynthesizedStack } from '../../../synth/synthesized-stack';
-import { type VaultClient, encodedPath } from '../../clients/vault';
-import { UserError } from '../../../constructs/user-error';
-import { changedAdoptions } from './changed-adoptions';
-import { changedResources } from '../../review/plan/changed-resource';
-import { protectedTypes } from '../../../checks/guardrails/rules/data-survives';
+
 import { shellWord } from '../../../checks/changes/refusal';
-import { vaultResources } from '../constructs/vault/internal/kinds/lookup';
+import { protectedTypes } from '../../../checks/guardrails/rules/data-survives';
+import { type Identity, identityOf, isMount, named } from '../../../constructs/terraform/identity';
+import { UserError } from '../../../constructs/user-error';
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
+import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import type { Plan, ResourceChange } from '../../clients/terraform';
+import { encodedPath, type VaultClient } from '../../clients/vault';
+import { changedResources } from '../../review/plan/changed-resource';
+import { changedAdoptions } from './changed-adoptions';
 
 /** A resource of a plan, with the identities of its object before and after the apply. */
 interface Planned extends ResourceChange {

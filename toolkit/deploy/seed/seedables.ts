@@ -1,11 +1,19 @@
-import { type DeclaredSecret, type Outcome, type SecretStatus, type Values, declaredSecrets, readStatus, writeVersion } from '../../operate/secrets/secrets';
-import { type KvFields } from '../../../constructs/vault/engines/kv-field';
-import { type SynthesizedStack } from '../../../synth/synthesized-stack';
-import { type VaultClient, VaultRefusal } from '../../clients/vault';
+import { createdMount } from '../../../checks/owners/mounts';
 import { UserError } from '../../../constructs/user-error';
-import { createdMount } from '../../checks/owners/mounts';
+import type { KvFields } from '../../../constructs/vault/engines/kv-field';
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
+import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { type VaultClient, VaultRefusal } from '../../clients/vault';
 import { reasons } from '../../operate/secrets/secret-status';
-import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
+import {
+  type DeclaredSecret,
+  declaredSecrets,
+  type Outcome,
+  readStatus,
+  type SecretStatus,
+  type Values,
+  writeVersion,
+} from '../../operate/secrets/secrets';
 
 /** A secret or a configuration that can get its first values from `seed`. */
 export interface Seedable {

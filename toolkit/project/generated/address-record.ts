@@ -1,7 +1,6 @@
-import { type FileKind, mark } from './file-kind';
-import { type ProjectRecord, isRecord, recordFile } from '../../../synth/record';
 import { recordOf } from '../../../checks/changes/record';
-import { removedMountsOf } from '../../synth/record';
+import { isRecord, type ProjectRecord, recordFile, removedMountsOf } from '../../../synth/record';
+import { type FileKind, mark } from './file-kind';
 
 /** What the synthesis compares the next change with. */
 export const addressRecord: FileKind = {

@@ -1,18 +1,18 @@
 // Decides which objects of a Vault belong to the chosen mounts, and declares them.
 
-import { type Data, type LiveAuth, type LivePolicy, type VaultContents } from '../../../checks/access/live/contents';
-import { type DeclaredPrincipal, declarePrincipal } from './principals';
-import { type LiveEngine } from './read-engine';
+import type { Data, LiveAuth, LivePolicy, VaultContents } from '../../../checks/access/live/contents';
+import { UserError } from '../../../constructs/user-error';
+import { engineKind } from '../../../constructs/vault/internal/kinds/lookup';
 import { Adoption } from './adoption';
 import { AuthMethods } from './auth-methods';
-import { UserError } from '../../../constructs/user-error';
-import { declareEngineRoles, declareLogin } from './roles';
 import { declareKv } from './kv';
 import { declareMount, declareTransit } from './mounts';
-import { documentOf } from './policy-text';
-import { engineKind } from '../../constructs/vault/internal/kinds/lookup';
 import { isForImport } from './needed-policy';
+import { documentOf } from './policy-text';
+import { type DeclaredPrincipal, declarePrincipal } from './principals';
+import type { LiveEngine } from './read-engine';
 import { roleKinds } from './role-kinds';
+import { declareEngineRoles, declareLogin } from './roles';
 
 export interface Chosen {
   readonly engines: readonly LiveEngine[];

@@ -1,10 +1,10 @@
-import { type Data, type LiveMount } from '../../../checks/access/live/contents';
-import { type ImportedContents } from '../../constructs/vault/internal/kinds/kind';
-import { type OnProgress, type Reader } from '../../review/live/reader';
-import { type PolicyRule } from '../../../constructs/vault/acl/rule';
-import { engineKind } from '../../constructs/vault/internal/kinds/lookup';
-import { engineKinds } from '../../constructs/vault/internal/kinds/index';
+import type { Data, LiveMount } from '../../../checks/access/live/contents';
+import type { PolicyRule } from '../../../constructs/vault/acl/rule';
+import { engineKinds } from '../../../constructs/vault/internal/kinds/index';
+import type { ImportedContents } from '../../../constructs/vault/internal/kinds/kind';
+import { engineKind } from '../../../constructs/vault/internal/kinds/lookup';
 import { folderRules } from '../../review/live/least-policy';
+import type { OnProgress, Reader } from '../../review/live/reader';
 
 export interface NamedData {
   readonly name: string;

@@ -1,4 +1,4 @@
-import { typesAt } from '../../constructs/vault/internal/kinds/lookup';
+import { typesAt } from '../../../constructs/vault/internal/kinds/lookup';
 import type { ChangedResource } from './changed-resource';
 
 /** What an apply does beside changing resources. Terraform shows only the changed attributes. */

@@ -1,5 +1,5 @@
+import { createsMount } from '../../../constructs/vault/internal/kinds/lookup';
 import { type Block, blocks } from '../../../synth/terraform-json';
-import { createsMount } from '../../constructs/vault/internal/kinds/lookup';
 
 /** Objects besides mounts that later stacks find by name, without remote state. A new one of the same name has another ID, and none of their contents. */
 const types = /^(vault_identity_group|kubernetes_namespace(_v1)?|aws_eks_cluster)$/;

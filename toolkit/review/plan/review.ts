@@ -1,12 +1,12 @@
+import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
+import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { waves } from '../../../synth/waves';
 import { type ChangedResource, changedResources } from './changed-resource';
-import { type PlannedStack, isNew } from './planned-stack';
-import { type SynthesizedStack } from '../../../synth/synthesized-stack';
 import { consequencesOf, vaultChanges } from './consequences';
 import { notAnalysed } from './not-analysed';
 import { plannedAccess } from './planned-access';
 import { plannedDeliveries } from './planned-deliveries';
-import { vaultResources } from '../../constructs/vault/internal/kinds/lookup';
-import { waves } from '../../../synth/waves';
+import { isNew, type PlannedStack } from './planned-stack';
 
 /** A fact that needs the decision of a person, with all environments that share it. */
 export interface Fact {

@@ -116,7 +116,7 @@ export interface ClaimedName {
 }
 
 /** Credentials that Terraform would store in its state. */
-export interface SeededClient {
+interface SeededClient {
   /** Prefix of the fields with the ID and the secret. */
   readonly prefix: string;
   /** Endpoint that replaces the secret by one that only Vault has. @default - there is none */

@@ -30,6 +30,7 @@ test('a report has class, whole days and maximum age of each secret, and reads m
     'GET shop/subkeys/a?depth=1': subkeys('k'),
     'GET shop/metadata/b': metadata({ fields: 'k=asked', rotation_days: '30' }, undefined, now),
     'GET shop/metadata/c': { status: 403 },
+    'GET sys/mounts': { data: { 'sys/': {}, 'shop/': {} } },
   };
   const stub = await vaultStub(({ line }) => replies[line]);
   const ages = await readAges(stub.vault, ['a', 'b', 'c'].map(secretOf), now);

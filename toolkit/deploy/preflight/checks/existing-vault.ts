@@ -1,18 +1,18 @@
-import { type Check } from '../../../operate/doctor/check';
-import { type Environment } from '../../../../config/environment';
-import { type SynthesizedStack } from '../../../../synth/synthesized-stack';
-import { ambient } from '../../../ambient';
-import { blocks } from '../../../../synth/terraform-json';
-import { compareVersions } from '../../../version';
-import { connect, reach } from '../../../clients/vault-connection';
-import { counted } from '../../../text';
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
-import { findCluster } from '../../../clients/kubectl';
+import type { Environment } from '../../../../config/environment';
 import { hasCluster } from '../../../../config/parts';
-import { identityOf, named } from '../../../constructs/terraform/identity';
-import { storedState } from '../../../terraform/state-store';
-import { typesAt } from '../../../constructs/vault/internal/kinds/lookup';
+import { identityOf, named } from '../../../../constructs/terraform/identity';
+import { typesAt } from '../../../../constructs/vault/internal/kinds/lookup';
+import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
+import { blocks } from '../../../../synth/terraform-json';
+import { ambient } from '../../../ambient';
+import { findCluster } from '../../../clients/kubectl';
+import { connect, reach } from '../../../clients/vault-connection';
+import type { Check } from '../../../operate/doctor/check';
 import { vault as unsealed } from '../../../operate/doctor/checks/vault';
+import { storedState } from '../../../terraform/state-store';
+import { counted } from '../../../text';
+import { compareVersions } from '../../../version';
 
 /** The oldest version of Vault that Strongroom is tested with. */
 const OLDEST = '1.21.0';
