@@ -1,71 +1,139 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+// Connects to Vault with the variables of the `vault` command. The token is never an argument, which other users of the machine can see.
+// https://developer.hashicorp.com/vault/docs/commands#configure-environment-variables
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { UserError } from '../../constructs/user-error';
 import { vaultAddressVariable } from '../../stacks/names';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { isLiteral } from '../../synth/terraform-json';
+import { Identity, type Variables } from '../identity';
 import { type Health, VaultClient } from './vault';
+import { skipsVerification, vaultTls } from './vault-tls';
 
-/** Environment variables of the `vault` command. The token is never an argument, because other users of the machine can see arguments. */
-export type VaultVariables = Readonly<Partial<Record<'VAULT_ADDR' | 'VAULT_TOKEN' | 'VAULT_CACERT', string>>>;
-
-/** Variables with which Terraform connects to the same Vault. The path is absolute, because Terraform runs in the folder of a stack. */
-export function vaultVariables({ VAULT_ADDR, VAULT_CACERT }: VaultVariables = process.env): NodeJS.ProcessEnv {
-  return {
-    ...(VAULT_ADDR && { [`TF_VAR_${vaultAddressVariable}`]: VAULT_ADDR }),
-    ...(VAULT_CACERT && { VAULT_CACERT: resolve(VAULT_CACERT) }),
-  };
+export interface VaultTarget {
+  readonly identity: Identity;
+  /** Stacks of one environment. They provide the namespace, and the address of Vault unless VAULT_ADDR is set. */
+  readonly stacks: readonly SynthesizedStack[];
 }
 
+export interface VaultConnection {
+  readonly address: string;
+  readonly vault: VaultClient;
+}
+
+interface ClientOptions {
+  /** Whether VAULT_SKIP_VERIFY applies. Only for commands that transfer neither secrets nor shares. @default false */
+  readonly allowSkipVerify?: boolean;
+}
+
+const tokenPattern = /^[\x21-\x7e]*$/;
+
 /**
- * Returns a client with the caller's token, after checking that Vault is unsealed.
+ * Returns a client with the token of {@link vaultToken}, after checking that Vault is unsealed.
  *
- * @param stacks Stacks of one environment. They contain the address of Vault, which `VAULT_ADDR` overrides.
  * @throws UserError if the token is missing or invalid, or Vault is not available.
  */
-export async function connect(
-  stacks: readonly SynthesizedStack[],
-  variables: VaultVariables = process.env,
-): Promise<{ readonly address: string; readonly vault: VaultClient }> {
-  const { address, vault } = reach(stacks, variables);
-  if (!variables.VAULT_TOKEN) throw new UserError(`Log in to Vault at ${address}, and put the token into VAULT_TOKEN.`);
+export async function connectToVault(target: VaultTarget): Promise<VaultConnection> {
+  const { address, vault } = vaultClient(target);
+  const source = vault.hasToken ? 'VAULT_TOKEN' : '~/.vault-token';
+  const token = vaultToken(target.identity);
+  if (!token) throw new UserError(`Log in to Vault at ${address}, and put the token into VAULT_TOKEN.`);
   await checkUnsealed(vault);
-  await refuseInvalidToken(vault, address);
+  vault.useToken(token);
+  // A valid token can lack the permission to look itself up.
+  const { status, body } = await vault.call('GET', 'auth/token/lookup-self');
+  if (status === 403 && JSON.stringify(body).includes('invalid token')) {
+    throw new UserError(`Vault at ${address} refuses the token in ${source}: it is invalid or expired. Log in again.`);
+  }
   return { address, vault };
 }
 
 /**
- * Returns a client without sending a request, so Vault can be sealed or uninitialized. The client has the caller's token, if there is one.
+ * Returns a client without sending a request, so Vault can be sealed or uninitialized. The client has the token in VAULT_TOKEN, if that is
+ * set. For the client of a single pod, call {@link VaultClient.at}.
  *
  * @throws UserError if a variable is invalid.
  */
-export function reach(
-  stacks: readonly SynthesizedStack[],
-  variables: VaultVariables = process.env,
-): { readonly address: string; readonly vault: VaultClient } {
-  const { address, ca, token } = locate(stacks, variables);
-  const vault = new VaultClient(address, ca, token);
-  const namespace = stacks[0]?.environment.existing?.vault?.namespace;
-  return { address, vault: namespace ? vault.inNamespace(namespace) : vault };
+export function vaultClient(
+  { identity, stacks }: VaultTarget,
+  { allowSkipVerify }: ClientOptions = {},
+): VaultConnection {
+  const address = checkAddress(identity.variables['VAULT_ADDR'] || addressIn(stacks));
+  const { ca, ...verified } = vaultTls(identity);
+  const tls = allowSkipVerify && skipsVerification(identity) ? { ...verified, rejectUnauthorized: false } : verified;
+  const vault = new VaultClient(address, ca, givenToken(identity), { tls });
+  return { address, vault: vault.inNamespace(stacks[0]?.environment.existing?.vault?.namespace ?? '') };
 }
 
-/** Returns the address of Vault, its CA and the caller's token, without sending a request. @throws UserError if a variable is invalid. */
-export function locate(
-  stacks: readonly SynthesizedStack[],
-  variables: VaultVariables = process.env,
-): { readonly address: string; readonly ca?: string; readonly token?: string } {
-  const address = checkAddress(variables.VAULT_ADDR || addressIn(stacks));
-  const { VAULT_TOKEN: token } = variables;
-  if (token && !/^[\x21-\x7e]+$/.test(token)) {
-    throw new UserError(
-      'VAULT_TOKEN has a space, a line break or another invalid character. Set it to the token only.',
-    );
+/** For work that needs a token: returns VAULT_TOKEN, or else the token that `vault login` stored. @throws UserError if it is malformed. */
+export function vaultToken(identity: Identity): string | undefined {
+  return givenToken(identity) ?? storedToken(identity);
+}
+
+/**
+ * For work that can do without a token: sets VAULT_TOKEN to the token that `vault login` stored, if this Vault accepts it promptly.
+ * Otherwise, the identity is unchanged. The token can be expired or belong to another Vault, and this Vault may not exist yet.
+ */
+export async function withStoredToken(target: VaultTarget): Promise<Identity> {
+  const { identity } = target;
+  if (identity.variables['VAULT_TOKEN']) return identity;
+  try {
+    const token = storedToken(identity);
+    if (!token) return identity;
+    await vaultClient(target).vault.expect('GET', 'auth/token/lookup-self', { token, seconds: 2, retry: false });
+    return identity.with({ VAULT_TOKEN: token });
+  } catch {
+    return identity;
   }
+}
+
+/** Variables with which Terraform connects to the same Vault, without the token. Paths are absolute, because it runs in a stack's folder. */
+export function vaultVariables({ variables }: Identity): Variables {
+  const { VAULT_ADDR, VAULT_CACERT_BYTES, VAULT_TLS_SERVER_NAME } = variables;
+  const paths = ['VAULT_CACERT', 'VAULT_CAPATH', 'VAULT_CLIENT_CERT', 'VAULT_CLIENT_KEY'].flatMap((name) =>
+    variables[name] ? [[name, resolve(variables[name])]] : [],
+  );
   return {
-    address,
-    ...(variables.VAULT_CACERT && { ca: readCa(variables.VAULT_CACERT) }),
-    ...(token && { token }),
+    ...(VAULT_ADDR && { [`TF_VAR_${vaultAddressVariable}`]: VAULT_ADDR }),
+    ...(VAULT_CACERT_BYTES && { VAULT_CACERT_BYTES }),
+    ...(VAULT_TLS_SERVER_NAME && { VAULT_TLS_SERVER_NAME }),
+    ...Object.fromEntries(paths),
   };
+}
+
+/** @throws UserError that says what to check, if Vault does not answer. */
+export async function readHealth(vault: VaultClient): Promise<Health> {
+  return vault.health().catch(({ code, message }) => {
+    const reason = code ?? message;
+    throw new UserError(`Vault does not answer at ${vault.address} (${reason}). Check VAULT_ADDR and VAULT_CACERT.`);
+  });
+}
+
+/** @throws UserError if Vault is sealed or not initialized, or does not answer. */
+export async function checkUnsealed(vault: VaultClient): Promise<Health> {
+  const health = await readHealth(vault);
+  const { state } = health;
+  if (state === 'sealed' || state === 'not initialized') throw new UserError(`Vault at ${vault.address} is ${state}.`);
+  return health;
+}
+
+function givenToken({ variables: { VAULT_TOKEN: token = '' } }: Identity): string | undefined {
+  if (tokenPattern.test(token)) return token || undefined;
+  throw new UserError('VAULT_TOKEN has a space, a line break or another invalid character. Set it to the token only.');
+}
+
+function storedToken({ variables: { HOME, USERPROFILE } }: Identity): string | undefined {
+  const home = HOME || USERPROFILE;
+  if (!home) return undefined;
+  const file = join(home, '.vault-token');
+  let token: string;
+  try {
+    token = readFileSync(file, 'utf8').trim();
+  } catch {
+    return undefined;
+  }
+  if (tokenPattern.test(token)) return token || undefined;
+  throw new UserError(`${file} has more than a token. Run vault login again, or set VAULT_TOKEN.`);
 }
 
 function addressIn(stacks: readonly SynthesizedStack[]): string {
@@ -88,34 +156,13 @@ function checkAddress(given: string): string {
   );
 }
 
-function readCa(file: string): string {
-  const ca = existsSync(file) && statSync(file).isFile() ? readFileSync(file, 'utf8') : '';
-  if (ca.includes('-----BEGIN CERTIFICATE-----')) return ca;
-  throw new UserError(`VAULT_CACERT: '${file}' has no certificate. Use the PEM file of Vault's CA.`);
-}
-
-/** @throws UserError that says what to check, if Vault does not answer. */
-export async function readHealth(vault: VaultClient): Promise<Health> {
-  return vault.health().catch(({ code, message }) => {
-    const reason = code ?? message;
-    throw new UserError(`Vault does not answer at ${vault.address} (${reason}). Check VAULT_ADDR and VAULT_CACERT.`);
-  });
-}
-
-/** @throws UserError if Vault is sealed or not initialized, or does not answer. */
-export async function checkUnsealed(vault: VaultClient): Promise<Health> {
-  const health = await readHealth(vault);
-  const { state } = health;
-  if (state === 'sealed' || state === 'not initialized') throw new UserError(`Vault at ${vault.address} is ${state}.`);
-  return health;
-}
-
-/** Refuses an invalid token. A valid token can lack the permission to look itself up. */
-async function refuseInvalidToken(vault: VaultClient, address: string): Promise<void> {
-  const { status, body } = await vault.call('GET', 'auth/token/lookup-self');
-  if (status === 403 && JSON.stringify(body).includes('invalid token')) {
-    throw new UserError(
-      `Vault at ${address} refuses the token in VAULT_TOKEN: it is invalid or expired. Log in again.`,
-    );
-  }
+// For operations that do not take a context yet.
+export type VaultVariables = Variables;
+export const connect = (stacks: VaultTarget['stacks'], variables: Variables = process.env) =>
+  connectToVault({ stacks, identity: new Identity(variables) });
+export const reach = (stacks: VaultTarget['stacks'], variables: Variables = process.env) =>
+  vaultClient({ stacks, identity: new Identity(variables) });
+export function locate(stacks: VaultTarget['stacks'], variables: Variables = process.env) {
+  const identity = new Identity(variables);
+  return { address: reach(stacks, variables).address, ca: vaultTls(identity).ca, token: givenToken(identity) };
 }

@@ -54,6 +54,8 @@ export interface CallOptions {
   readonly wrapTtl?: string;
   /** Whether the call is one of thousands. The caller then paces them, and gets the answers that are throttled. @default false */
   readonly bulk?: boolean;
+  /** Whether a throttled or interrupted call is sent again. @default true */
+  readonly retry?: boolean;
 }
 
 interface ClientOptions {
@@ -98,6 +100,11 @@ export class VaultClient {
     return new VaultClient(this.address, this.ca, this.token, { ...this.options, namespace });
   }
 
+  /** Returns a client for another address of this Vault, such as a port-forward to one pod. */
+  at(address: string): VaultClient {
+    return new VaultClient(address, this.ca, this.token, this.options);
+  }
+
   get hasToken(): boolean {
     return Boolean(this.token);
   }
@@ -113,14 +120,14 @@ export class VaultClient {
    * @param path Below `/v1/`.
    */
   async call(method: Method, path: string, options: CallOptions = {}): Promise<Answer> {
-    const { token = this.token, body, seconds = 5, wrapTtl, bulk = false } = options;
+    const { token = this.token, body, seconds = 5, wrapTtl, bulk = false, retry = true } = options;
     const bytes = body && Buffer.from(JSON.stringify(body));
     const headers = {
       ...(token && { 'X-Vault-Token': token }),
       ...(wrapTtl && { 'X-Vault-Wrap-TTL': wrapTtl }),
       ...(method === 'PATCH' && { 'Content-Type': 'application/merge-patch+json' }),
     };
-    const answer = await this.send(path, { method, seconds, body: bytes, headers, bulk });
+    const answer = await this.send(path, { method, seconds, body: bytes, headers, bulk, retry });
     const { status, retryAfter } = answer;
     // A proxy that throttles does not answer with JSON.
     if (bulk && status === 429) return { status, body: {}, ...(retryAfter && { retryAfter }) };
@@ -188,7 +195,11 @@ export class VaultClient {
     throw new VaultRefusal(status, `${method} ${path}: ${status} ${errors.join('; ')}`);
   }
 
-  private send<T>(path: string, request: Omit<HttpRequest, 'ca'>, read?: Reader<T>): Promise<HttpAnswer<T>> {
+  private send<T>(
+    path: string,
+    request: Omit<HttpRequest, 'ca'> & Pick<CallOptions, 'retry'>,
+    read?: Reader<T>,
+  ): Promise<HttpAnswer<T>> {
     const { namespace, tls } = this.options;
     const isHealth = path.startsWith('sys/health');
     // Only the root namespace has sys/health.
@@ -204,6 +215,7 @@ export class VaultClient {
           return { ...head, body: await buffer(response) };
         },
       );
+    if (request.retry === false) return once();
     // These report a state: 503 is a sealed node, and 429 of sys/health is a standby.
     const isFinal = (status: number) => status === 503 || isHealth || (status === 429 && request.bulk);
     return withRetries(request.method, once, (answer) => (isFinal(answer.status) ? undefined : answer));
@@ -225,6 +237,6 @@ export class VaultClient {
         `Vault at ${this.address} redirects to ${address}. Not followed: the token would be sent without TLS.`,
       );
     }
-    return new VaultClient(address, this.ca, this.token, this.options);
+    return this.at(address);
   }
 }

@@ -28,7 +28,7 @@ export async function runStacks(
   const variables = {
     ...identity.variablesOf('AWS_', 'VAULT_', 'TF_VAR_', 'TF_TOKEN_', 'KUBECONFIG'),
     ...(order !== 'destroy' && placeholders(identity, stacks)),
-    ...vaultVariables(identity.variables),
+    ...vaultVariables(identity),
   };
   const terraform = new Terraform(variables, logFolderOf(project));
   const earlier = ({ name, dependencies }: SynthesizedStack) =>

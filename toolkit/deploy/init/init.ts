@@ -175,7 +175,7 @@ function terraformFor(address: string, record: RecordFile, rootToken?: string): 
   return new Terraform(
     {
       ...Object.fromEntries(passed),
-      ...vaultVariables({ ...process.env, VAULT_ADDR: address }),
+      ...vaultVariables(ambient().identity.with({ VAULT_ADDR: address })),
       ...(rootToken && { VAULT_TOKEN: rootToken }),
     },
     join(dirname(record.path), 'logs'),
