@@ -52,7 +52,7 @@ export async function apply(name: string, parts: readonly string[], options: App
   await terraformVersion();
   const { arn } = await callerIn(ambient(environment));
   refuseWithoutAccess(arn, stacks, wanted);
-  await refuseUnprepared(environment, wanted);
+  await refuseUnprepared(ambient(environment), wanted);
   if (!options.yes) await confirm(environment, wanted);
   write();
   const allowed = async (stack: SynthesizedStack, plan: Plan) => {

@@ -1,12 +1,11 @@
-import type { Environment } from '../../../config/environment';
 import { readValues } from '../../../constructs/platform/values-text';
 import { UserError } from '../../../constructs/user-error';
 import { releaseName } from '../../../constructs/vault-server/names';
 import type { VaultValues } from '../../../constructs/vault-server/vault-values';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { texts } from '../../../synth/terraform-json';
-import { ambient } from '../../ambient';
 import { logInToCluster } from '../../clients/kubectl';
+import type { Target } from '../../context';
 import { storedState } from '../../terraform/state-store';
 import { Servers } from './servers';
 import { resizing, resizingLines } from './size';
@@ -16,10 +15,11 @@ import { resizing, resizingLines } from './size';
  *
  * @throws UserError if the size of Vault changes in a way that needs `strongroom resize`, and that has not run.
  */
-export async function refuseUnprepared(environment: Environment, wanted: readonly SynthesizedStack[]): Promise<void> {
+export async function refuseUnprepared(target: Target, wanted: readonly SynthesizedStack[]): Promise<void> {
+  const { environment } = target;
   if (!wanted.some(({ part }) => part === 'cluster' || part === 'vault-server')) return;
-  if (!(await changesSize(environment))) return;
-  const servers = new Servers(await logInToCluster(ambient(environment)), () => {}, 0);
+  if (!(await changesSize(target))) return;
+  const servers = new Servers(await logInToCluster(target), () => {}, 0);
   const statefulSet = await servers.statefulSet();
   if (!statefulSet) return;
   const lines = resizingLines(environment.vault, resizing(environment.vault, statefulSet, await servers.claims()));
@@ -29,8 +29,9 @@ export async function refuseUnprepared(environment: Environment, wanted: readonl
 }
 
 /** Compares with the state, so that other applies need no kubectl. */
-async function changesSize(environment: Environment): Promise<boolean> {
-  const { state } = await storedState(ambient(environment), `${environment.name}-vault-server`);
+async function changesSize(target: Target): Promise<boolean> {
+  const { environment } = target;
+  const { state } = await storedState(target, `${environment.name}-vault-server`);
   const release = state?.resources
     .filter(({ type }) => type === 'helm_release')
     .flatMap(({ instances }) => instances)
