@@ -1,3 +1,4 @@
+import { terminalText } from '../cli/review/plan-text';
 import { runProgram } from '../synth/run-program';
 import { synthesize } from '../synth/synthesize';
 import { SynthesizedStack } from '../synth/synthesized-stack';
@@ -5,7 +6,6 @@ import type { Block } from '../synth/terraform-json';
 import { comment } from '../toolkit/review/plan/comment';
 import { review } from '../toolkit/review/plan/review';
 import { synthesizedPlan } from '../toolkit/review/plan/synthesized-plan';
-import { terminalText } from '../toolkit/review/plan/terminal';
 
 /** Summarizes plans of all stacks of all environments, in which every resource changes. */
 runProgram(() => {

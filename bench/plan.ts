@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
+import { projectContext } from '../cli/context';
 import { runProgram } from '../synth/run-program';
 import { synthesizeOne } from '../synth/synthesize';
-import { ambient } from '../toolkit/ambient';
 import { runStacks } from '../toolkit/terraform/run-stacks';
 
 /** Compares `strongroom plan` with its Terraform commands alone, in the same order. Run it in the shell of `strongroom up`. */
@@ -13,7 +13,7 @@ runProgram(async () => {
   const programs = [
     async () => spawnSync(process.execPath, ['cli/bin.js', 'plan', ...stacks.map(({ name }) => name)]).status === 0,
     () =>
-      runStacks(ambient(), stacks, 'plan', async (terraform, stack) => {
+      runStacks(projectContext(), stacks, 'plan', async (terraform, stack) => {
         await terraform.init(stack);
         return terraform.withPlan(stack, async () => undefined);
       }),

@@ -5,7 +5,6 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { generateKey } from 'openpgp';
-import type { Say } from '../cli/progress';
 import type { Environment } from '../config/environment';
 import { libraryRoot } from '../config/library';
 import { UserError } from '../constructs/user-error';
@@ -15,6 +14,7 @@ import { Child } from '../toolkit/clients/process';
 import { VaultClient } from '../toolkit/clients/vault';
 import { findWaiting } from '../toolkit/deploy/seed/seed';
 import { seedablesOf } from '../toolkit/deploy/seed/seedables';
+import type { Status } from '../toolkit/io';
 import { askedFields, type Outcome } from '../toolkit/operate/secrets/secrets';
 import { poll } from '../toolkit/poll';
 import type { TenantDatabases } from './databases/tenant-databases';
@@ -32,7 +32,7 @@ const strongroom = resolve(libraryRoot, 'cli/bin.js');
 interface DeploymentStep {
   readonly title: string;
   /** @returns a result for people. @throws UserError if it fails. */
-  readonly work: (say: Say) => Promise<string | undefined>;
+  readonly work: (say: Status) => Promise<string | undefined>;
 }
 
 /** The first deployment of an environment into a region on this machine, by the commands that a team uses on AWS. */
@@ -85,7 +85,7 @@ export class Deployment {
    */
   async execute(
     command: readonly [string, ...string[]],
-    say: Say = () => {},
+    say: Status = () => {},
     env: NodeJS.ProcessEnv = {},
   ): Promise<undefined> {
     const lines: string[] = [];
@@ -100,11 +100,11 @@ export class Deployment {
   }
 
   /** Runs a command of strongroom in the region. */
-  async strongroom(say: Say, ...args: readonly string[]): Promise<undefined> {
+  async strongroom(say: Status, ...args: readonly string[]): Promise<undefined> {
     return this.execute([process.execPath, strongroom, ...args], say);
   }
 
-  private async createRegion(say: Say): Promise<undefined> {
+  private async createRegion(say: Status): Promise<undefined> {
     const { environment } = this;
     const programs = await findPrograms(say);
     // A program on PATH has no folder in its command.
@@ -116,7 +116,7 @@ export class Deployment {
   }
 
   /** Starts a command of strongroom, and resolves at the first line of its output that `isEnough`. */
-  private startUntil(isEnough: (line: string) => boolean, say: Say, name: string): Promise<undefined> {
+  private startUntil(isEnough: (line: string) => boolean, say: Status, name: string): Promise<undefined> {
     return new Promise((resolve, reject) => {
       const onLine = (line: string) => (isEnough(line) ? resolve(undefined) : say(line));
       this.unfinished.push(this.strongroom(onLine, name, this.environment.name, '--yes'));
@@ -125,7 +125,7 @@ export class Deployment {
   }
 
   /** Does not wait for the last two resources of each bucket: its lifecycle rules, which take a minute, and then its policy. */
-  private bootstrap(say: Say): Promise<undefined> {
+  private bootstrap(say: Status): Promise<undefined> {
     const stack = this.stacks.find(({ part }) => part === 'bootstrap')!;
     const enough = stack.allResources().length - 2 * stack.resources('aws_s3_bucket_lifecycle_configuration').length;
     return this.startUntil((line) => line.startsWith(`${enough} of `), say, 'bootstrap');
@@ -139,7 +139,7 @@ export class Deployment {
   }
 
   /** Does not wait for the stacks that Vault does not need. The tenants do. */
-  private async applyOutsideVault(say: Say): Promise<undefined> {
+  private async applyOutsideVault(say: Status): Promise<undefined> {
     await this.assumeBreakGlass();
     const applied = this.startUntil((line) => /✔.*-vault-server/.test(line), say, 'apply');
     return (await Promise.all([applied, this.prepareTenants()]))[0];
@@ -161,7 +161,7 @@ export class Deployment {
     await poll(() => this.vault().health(), 60);
   }
 
-  private async initialize(say: Say): Promise<undefined> {
+  private async initialize(say: Status): Promise<undefined> {
     await this.reachVault();
     await createHolders(Object.keys(this.environment.recovery!.holders), this.holderKeys);
     const files = ['--keys', this.holderKeys, '--record', join(regionFolder, 'ceremony.json')];
@@ -222,7 +222,7 @@ export class Deployment {
   }
 
   /** CI configures single sign-on first. Terraform gets the first passwords of Vault's accounts in the databases. */
-  private async applyTenants(say: Say): Promise<undefined> {
+  private async applyTenants(say: Status): Promise<undefined> {
     const { id, secret } = this.region.identityProvider.client;
     const client: Readonly<Record<string, string>> = { oidc_client_id: id, oidc_client_secret: secret };
     const tenants = this.stacks.flatMap(({ part }) => (part.startsWith('tenant-') ? part : []));

@@ -1,10 +1,11 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { UserError } from '../constructs/user-error';
+import type { Io } from '../toolkit/io';
 import { cacheFolder } from '../toolkit/toolchain/cache';
 import { deleteRemains, ownNamespaces } from './namespaces';
 
 /** Stops the regions of this user, and deletes their cgroups and files. Those of a region that was killed are deleted too. */
-export async function down(): Promise<void> {
+export async function down(io: Io): Promise<void> {
   // The processes outside are not visible here, so that this region would look like one that has ended.
   if (process.env['STRONGROOM_CGROUP']) throw new UserError('This shell is in a region. To delete it, exit the shell.');
   const regions = existsSync(cacheFolder)
@@ -12,16 +13,14 @@ export async function down(): Promise<void> {
     : [];
   if (regions.length === 0) {
     const hint = process.getuid?.() === 0 ? '' : ' If you ran up with sudo, run down with sudo too.';
-    console.error(`No region is running.${hint}`);
+    io.info(`No region is running.${hint}`);
   }
   const stuck: string[] = [];
   for (const region of regions) {
     const running = processesOf(region);
-    console.error(
-      running.length > 0 ? `Stopping the region ${region}` : `Deleting the remains of the region ${region}`,
-    );
+    io.info(running.length > 0 ? `Stopping the region ${region}` : `Deleting the remains of the region ${region}`);
     for (const id of running) kill(id);
-    if (await deleteRemains(region)) console.error(`The region ${region} is deleted.`);
+    if (await deleteRemains(region)) io.info(`The region ${region} is deleted.`);
     else stuck.push(region);
   }
   if (stuck.length > 0) {

@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { configFile } from '../config/library';
+import type { Project } from '../config/project';
 import { UserError } from '../constructs/user-error';
 import { type Checkout, providePackages } from './base-packages';
-import { inProject } from './project-root';
 import type { SynthesizedStack } from './synthesized-stack';
 import { withoutCredentials } from './without-credentials';
 import { stacksIn } from './written-stacks';
@@ -16,12 +16,12 @@ export const writeUnchecked = 'STRONGROOM_WRITE_UNCHECKED';
 /** Version 0.1 does not know that variable. This is its program without the checks. */
 const releasedProgram = `node -r ./transpile.js -e "require('./synth/run-program').runProgram(() => require('./synth/synthesize').synthesize().write())"`;
 
-const git = (...args: readonly string[]) => spawnSync('git', args, { cwd: inProject(), encoding: 'utf8' });
+const git = ({ root }: Project, ...args: readonly string[]) => spawnSync('git', args, { cwd: root, encoding: 'utf8' });
 
 /** The branch that pull requests are merged into, if this clone has it. */
-export function defaultBranch(): string | undefined {
+export function defaultBranch(project: Project): string | undefined {
   return ['origin/main', 'origin/HEAD', 'main'].find(
-    (ref) => git('rev-parse', '--verify', '--quiet', ref).status === 0,
+    (ref) => git(project, 'rev-parse', '--verify', '--quiet', ref).status === 0,
   );
 }
 
@@ -31,31 +31,39 @@ export function defaultBranch(): string | undefined {
  *
  * @throws UserError if there is no such commit, or if it cannot be synthesized.
  */
-export function stacksAt(ref: string): readonly SynthesizedStack[] {
-  const commit = git('rev-parse', '--verify', '--quiet', '--end-of-options', `${ref}^{commit}`);
+export function stacksAt(
+  project: Project,
+  ref: string,
+  report: (message: string) => void,
+): readonly SynthesizedStack[] {
+  const commit = git(project, 'rev-parse', '--verify', '--quiet', '--end-of-options', `${ref}^{commit}`);
   if (commit.status !== 0) {
     throw new UserError(`There is no commit '${ref}' here. Fetch it first. In CI, check out with fetch-depth: 0.`);
   }
   // Changes that were made there since then are not changes of this branch. A shallow clone does not have the common commit.
-  const common = git('merge-base', 'HEAD', commit.stdout.trim()).stdout.trim();
+  const common = git(project, 'merge-base', 'HEAD', commit.stdout.trim()).stdout.trim();
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-base-'));
   try {
-    const checkout = checkOut(ref, common || commit.stdout.trim(), folder);
+    const checkout = checkOut(project, ref, common || commit.stdout.trim(), folder);
     if (!existsSync(join(checkout.root, checkout.project, 'cdktf.json'))) {
-      console.error(`${ref} has no ${checkout.project}cdktf.json, so all stacks are new.`);
+      report(`${ref} has no ${checkout.project}cdktf.json, so all stacks are new.`);
       return [];
     }
-    const programs = providePackages(checkout);
-    console.error(`Synthesizing ${ref}`);
-    return synthesizeIn(checkout, programs, join(folder, 'cdktf.out'));
+    const programs = providePackages(checkout, report);
+    report(`Synthesizing ${ref}`);
+    const outdir = join(folder, 'cdktf.out');
+    synthesizeIn(checkout, programs, outdir);
+    return stacksIn(outdir, project);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
 /** Copies the whole repository, because a project can import files beside it. `git archive` would omit files with `export-ignore`. */
-function checkOut(ref: string, commit: string, folder: string): Checkout {
-  const [repository = '', project = ''] = git('rev-parse', '--show-toplevel', '--show-prefix').stdout.split('\n');
+function checkOut(project: Project, ref: string, commit: string, folder: string): Checkout {
+  const [repository = '', prefix = ''] = git(project, 'rev-parse', '--show-toplevel', '--show-prefix').stdout.split(
+    '\n',
+  );
   const root = join(folder, 'files');
   const env = { ...process.env, GIT_INDEX_FILE: join(folder, 'index') };
   for (const args of [
@@ -65,15 +73,11 @@ function checkOut(ref: string, commit: string, folder: string): Checkout {
     const { status, stderr } = spawnSync('git', args, { cwd: repository, env, encoding: 'utf8' });
     if (status !== 0) throw new UserError(`'${ref}' cannot be checked out: ${stderr.trim()}`);
   }
-  return { ref, root, repository, project };
+  return { ref, root, repository, project: prefix };
 }
 
 /** @param programs Folders with the commands of its packages. */
-function synthesizeIn(
-  { ref, root, project }: Checkout,
-  programs: readonly string[],
-  outdir: string,
-): readonly SynthesizedStack[] {
+function synthesizeIn({ ref, root, project }: Checkout, programs: readonly string[], outdir: string): void {
   const cwd = join(root, project);
   const isReleased = existsSync(join(cwd, 'transpile.js')) && !existsSync(join(cwd, configFile));
   const program: string = isReleased ? releasedProgram : JSON.parse(readFileSync(join(cwd, 'cdktf.json'), 'utf8')).app;
@@ -84,7 +88,7 @@ function synthesizeIn(
     [writeUnchecked]: 'true',
   };
   const { stderr } = spawnSync(program, { shell: true, cwd, env, encoding: 'utf8', maxBuffer: Infinity });
-  if (existsSync(join(outdir, 'manifest.json'))) return stacksIn(outdir);
+  if (existsSync(join(outdir, 'manifest.json'))) return;
   throw new UserError(`'${ref}' cannot be synthesized, so there is nothing to compare with: ${reasonIn(stderr)}`);
 }
 

@@ -32,7 +32,7 @@ const registryAccess = /^(npm_|NODE_AUTH_TOKEN$|https?_proxy$)/i;
  * @returns the folders with the commands of these packages.
  * @throws UserError if they differ and cannot be installed.
  */
-export function providePackages(checkout: Checkout): readonly string[] {
+export function providePackages(checkout: Checkout, report: (message: string) => void): readonly string[] {
   const { root, repository, project } = checkout;
   const folders = upwards(join(project, '.'));
   // With workspaces, the lock file is above the project.
@@ -42,7 +42,7 @@ export function providePackages(checkout: Checkout): readonly string[] {
       const [installed, link] = [join(repository, folder, 'node_modules'), join(root, folder, 'node_modules')];
       if (existsSync(installed) && !existsSync(link)) symlinkSync(installed, link, 'junction');
     }
-  } else install(checkout, locked);
+  } else install(checkout, locked, report);
   return folders.map((folder) => join(root, folder, 'node_modules/.bin'));
 }
 
@@ -91,14 +91,14 @@ function jsonIn(file: string): Readonly<Record<string, unknown>> | undefined {
   }
 }
 
-function install({ ref, root }: Checkout, folder: string | undefined): void {
+function install({ ref, root }: Checkout, folder: string | undefined, report: (message: string) => void): void {
   if (folder === undefined) {
     throw new UserError(
       `'${ref}' has other dependencies than this branch, and no package-lock.json to install them from. Commit that file there first.`,
     );
   }
   const command = 'npm ci --ignore-scripts --prefer-offline --include=dev --no-audit --no-fund';
-  console.error(`${ref} has other packages than this branch. Installing them in a temporary folder: ${command}`);
+  report(`${ref} has other packages than this branch. Installing them in a temporary folder: ${command}`);
   const env = withoutCredentials(process.env, registryAccess);
   // Standard output belongs to the review.
   const { status } = spawnSync(command, { shell: true, cwd: join(root, folder), env, stdio: ['ignore', 2, 2] });

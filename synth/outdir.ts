@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { UserError } from '../constructs/user-error';
 import { inProject } from './load-project';
 import { lockFileName } from './lock-file';
@@ -11,8 +11,8 @@ import { forgetUndeployed } from './undeployed';
 type Files = ReadonlyMap<string, Buffer>;
 
 /** The variable CDKTF_OUTDIR, else `cdktf.out` in the root of the project. */
-export function defaultOutdir(): string {
-  return process.env['CDKTF_OUTDIR'] || inProject('cdktf.out');
+export function defaultOutdir(root: string = inProject()): string {
+  return process.env['CDKTF_OUTDIR'] || relative('.', join(root, 'cdktf.out'));
 }
 
 export function readFiles(folder: string): Files {

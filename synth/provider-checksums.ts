@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { providers } from '../config/versions';
 import { lockFileName, locksText, type ProviderLock, readLocks } from './lock-file';
-import { inProject } from './project-root';
+import { findProjectRoot, inProject } from './project-root';
 import { terraformProgram } from './terraform-program';
 
 /** File of a project with the checksums of its providers. It has the format of a dependency lock file. */
@@ -37,7 +37,7 @@ export function missingChecksums(root: string): string | undefined {
  */
 export function writeLockFile(directory: string, registry: string = terraformProgram().registry): void {
   const file = join(directory, lockFileName);
-  const committed = readLocks(inProject(checksumsFile));
+  const committed = committedLocks(directory);
   const installed = readLocks(file).filter(({ address, version }) =>
     existsSync(join(directory, '.terraform/providers', address, version)),
   );
@@ -57,13 +57,18 @@ export async function withCommittedChecksums<T>(directory: string, work: () => P
   const file = join(directory, lockFileName);
   if (!existsSync(file)) return work();
   const before = readFileSync(file);
-  const committed = isOff() ? [] : readLocks(inProject(checksumsFile));
+  const committed = isOff() ? [] : committedLocks(directory);
   writeFileSync(file, locksText(readLocks(file).map((lock) => ({ ...lock, hashes: hashesIn(committed, lock) }))));
   try {
     return await work();
   } finally {
     writeFileSync(file, before);
   }
+}
+
+/** The checksums of the project that contains a folder, or else of the project of the current folder. */
+function committedLocks(directory: string): readonly ProviderLock[] {
+  return readLocks(join(findProjectRoot(resolve(directory)) ?? inProject(), checksumsFile));
 }
 
 function hashesIn(locks: readonly ProviderLock[], { address, version }: Provider): readonly string[] {

@@ -6,6 +6,7 @@ import { useRecord } from '../constructs/terraform/stable-addresses';
 import { UserError } from '../constructs/user-error';
 import { addStacks } from '../stacks/environment-stacks';
 import { inFolder, loadProject } from './load-project';
+import { defaultOutdir } from './outdir';
 import { firstAddresses, removedMountsOf } from './record';
 import { type Synthesis, synthesizeApp } from './synthesize-app';
 
@@ -27,7 +28,7 @@ export interface SynthesisOptions {
  */
 export function synthesize({
   project = loadProject(),
-  outdir,
+  outdir = defaultOutdir(project.root),
   environment,
   environments = project.environments,
 }: SynthesisOptions = {}): Synthesis {

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Project } from '../config/project';
 import { UserError } from '../constructs/user-error';
 import { stateKey } from '../stacks/names';
 import { loadProject } from './load-project';
@@ -22,7 +23,7 @@ interface ManifestStack {
  *
  * @throws UserError if nothing was synthesized to this folder.
  */
-export function stacksIn(outdir: string): readonly SynthesizedStack[] {
+export function stacksIn(outdir: string, { environments }: Project = loadProject()): readonly SynthesizedStack[] {
   const file = join(outdir, 'manifest.json');
   if (!existsSync(file)) throw new UserError(`There is no ${file}. Synthesize the stacks first: npm start`);
   const { stacks }: Manifest = JSON.parse(readFileSync(file, 'utf8'));
@@ -30,7 +31,6 @@ export function stacksIn(outdir: string): readonly SynthesizedStack[] {
     const json: Block = JSON.parse(readFileSync(join(outdir, stack.synthesizedStackPath), 'utf8'));
     return { ...stack, json, keyed: environmentInKey(stack.name, json) };
   });
-  const { environments } = loadProject();
   const names = [...written.flatMap(({ keyed }) => keyed ?? []), ...environments.map(({ name }) => name)];
   return written.map(({ name, dependencies, workingDirectory, json, keyed }) => {
     // A stack of the project can have a backend of its own. Its name still begins with that of its environment.

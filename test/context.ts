@@ -1,8 +1,9 @@
 import { caller } from '../cli/caller';
 import type { Environment } from '../config/environment';
 import { UserError } from '../constructs/user-error';
+import { loadProject } from '../synth/load-project';
 import { awsAccess as accessOf } from '../toolkit/clients/aws';
-import type { Target } from '../toolkit/context';
+import type { Context, Target } from '../toolkit/context';
 import type { Variables } from '../toolkit/identity';
 import type { Io, Status, Task } from '../toolkit/io';
 
@@ -36,6 +37,11 @@ export class FakeIo implements Io {
 /** An environment, with the logins that this process has now. */
 export function targetOf(environment: Environment, variables: Variables = {}): Target {
   return { environment, identity: caller().identity.with(variables) };
+}
+
+/** The project of the current folder, with the logins that this process has now. */
+export function testContext(io: Io = new FakeIo()): Context {
+  return { ...caller(), project: loadProject(), io };
 }
 
 /** Configuration for a test's own AWS clients, with the login that this process has now. */

@@ -1,7 +1,7 @@
 /** Messages, progress and questions of a running operation. Its result is its return value. */
 export interface Io {
   /** Reports what the operation is doing, or warns. */
-  info(message: string): void;
+  readonly info: (message: string) => void;
   /** Shows a part of the result that cannot wait for the end, such as a plan before its confirmation. */
   print(text: string): void;
   /** Runs long work, and shows its latest status. */

@@ -59,9 +59,7 @@ export function addDeployCommands(program: Command): void {
       'allow the apply to delete or replace a resource that holds data. The refusal names the path',
     )
     .option('--yes', 'do not ask for confirmation')
-    .action(async (name, stacks, options) =>
-      (await import('../../toolkit/deploy/apply/apply')).apply(name, stacks, options),
-    );
+    .action(async (name, stacks, options) => (await import('../deploy/apply')).applyCommand(name, stacks, options));
 
   command(
     program,
@@ -145,7 +143,7 @@ function addPipelineCommands(program: Command): void {
       ).choices(['plan', 'save', 'apply']),
     )
     .argument('[command...]', 'command to run, after --. It is required')
-    .action(async (name, job, command) => (await import('../../toolkit/deploy/ci/login')).login(name, job, command));
+    .action(async (name, job, command) => (await import('../deploy/ci-login')).loginCommand(name, job, command));
   const reviews = [
     '<folder>',
     'folder with the output of plan --json of each environment',
@@ -157,10 +155,10 @@ function addPipelineCommands(program: Command): void {
       '--changed',
       'print JSON instead: the environments to apply, with the digests of their saved plans. The list ends at the last changed one, or before an incomplete review',
     )
-    .action(async (folder, options) => (await import('../../toolkit/deploy/ci/report')).printSummary(folder, options));
+    .action(async (folder, options) => (await import('../deploy/ci-reports')).summaryCommand(folder, options));
   command(ci, 'comment', 'write the merged reviews into one comment on the pull request', 'ci comment reviews')
     .argument(...reviews)
-    .action(async (folder) => (await import('../../toolkit/deploy/ci/report')).commentOnPullRequest(folder));
+    .action(async (folder) => (await import('../deploy/ci-reports')).commentCommand(folder));
   command(
     ci,
     'issue',
@@ -168,11 +166,11 @@ function addPipelineCommands(program: Command): void {
     'ci issue reviews',
   )
     .argument(...reviews)
-    .action(async (folder) => (await import('../../toolkit/deploy/ci/report')).reportDrift(folder));
+    .action(async (folder) => (await import('../deploy/ci-reports')).issueCommand(folder));
   command(
     ci,
     'vulnerabilities',
     "scan the images of the stacks that synth has written, except tenants' images in the account's ECR, and keep one issue open while one has findings, or cannot be scanned",
     'ci vulnerabilities',
-  ).action(async () => (await import('../../toolkit/deploy/ci/vulnerabilities')).reportVulnerabilities());
+  ).action(async () => (await import('../deploy/ci-reports')).vulnerabilitiesCommand());
 }

@@ -54,7 +54,7 @@ export function addReviewCommands(program: Command): void {
     .option('--comment', 'print Markdown for a comment on a pull request')
     .option('--save', 'save the plans of this commit, for apply --saved')
     .option(...json)
-    .action(async (names, options) => (await import('../../toolkit/review/plan/plan')).plan(names, options));
+    .action(async (names, options) => (await import('../review/plan')).planCommand(names, options));
 
   command(program, 'access', 'show who may do what inside Vault, and who can escalate privileges', 'access --env prod')
     .summary('show who may do what inside Vault')
@@ -95,7 +95,7 @@ export function addReviewCommands(program: Command): void {
       '--since <branch>',
       'scan only the images that were added since a branch or commit. The other scans stay complete',
     )
-    .action(async (names, options) => (await import('../../toolkit/review/scan/scan')).scan(names, options));
+    .action(async (names, options) => (await import('../review/scan')).scanCommand(names, options));
 
   addAclCommands(program);
 

@@ -22,7 +22,7 @@ export function addStartCommands(program: Command): void {
     .summary('deploy an environment on this machine')
     .addArgument(new Argument('[environment]', 'a disposable environment').default('local', 'local, or the only one'))
     .argument('[command...]', 'command to run instead of a shell, after --')
-    .action(async (_name, rest, _options, { args }) => (await import('../../region/up')).up(args[0], rest));
+    .action(async (_name, rest, _options, { args }) => (await import('../region')).upCommand(args[0], rest));
 
   command(
     program,
@@ -31,13 +31,13 @@ export function addStartCommands(program: Command): void {
     'down',
   )
     .summary('stop what up has started, and delete its data')
-    .action(async () => (await import('../../region/down')).down());
+    .action(async () => (await import('../region')).downCommand());
 
   command(program, 'images', 'build the container images that up needs, from Go modules and Debian packages', 'images')
     .summary('build the container images that up needs')
     .argument('[folder]', 'folder for the archives (default: the one that up reads)', values.newOrExistingFolder)
     .option('--all', 'also build the images of monitoring, backups and the CSI driver')
-    .action(async (folder, options) => (await import('../../region/images/build-all')).images(folder, options));
+    .action(async (folder, options) => (await import('../region')).imagesCommand(folder, options));
 }
 
 function addEnvironmentCommands(program: Command): void {

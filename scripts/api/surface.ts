@@ -9,10 +9,10 @@ import { Shapes } from './shapes';
 /** Files that print JSON, of the commands that need a server. Tests run the other commands, and compare what they print. */
 const jsonPrinters: Readonly<Record<string, string>> = {
   bootstrap: 'toolkit/deploy/bootstrap/bootstrap.ts',
-  'ci summary': 'toolkit/deploy/ci/report.ts',
+  'ci summary': 'cli/deploy/ci-reports.ts',
   'doctor, preflight and verify': 'toolkit/operate/doctor/doctor.ts',
   init: 'toolkit/deploy/init/init.ts',
-  plan: 'toolkit/review/plan/plan.ts',
+  plan: 'cli/review/plan.ts',
   'seed, rotate and rotation': 'toolkit/operate/secrets/secrets.ts',
   snapshot: 'toolkit/operate/snapshot/snapshot.ts',
 };

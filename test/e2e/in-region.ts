@@ -1,6 +1,7 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ListrTask } from 'listr2';
+import { terminal } from '../../cli/terminal/terminal';
 import type { Environment, EnvironmentInput } from '../../config/environment';
 import { local } from '../../environments/local';
 import { cgroup, regionFolder } from '../../region/namespaces';
@@ -39,7 +40,7 @@ export async function checkInRegion(
   copy?.commit();
   const program = [process.execPath, '-r', 'tsx/cjs', `test/e2e/${part}/run.ts`];
   const variables = { ...env, STRONGROOM_CHECKOUT: process.cwd() };
-  await enterRegion(environment, ['env', `--chdir=${copy?.checkout ?? '.'}`, ...program], variables);
+  await enterRegion(terminal, environment, ['env', `--chdir=${copy?.checkout ?? '.'}`, ...program], variables);
   copy?.remove();
   if (existsSync(countsFile(part))) results.add(JSON.parse(readFileSync(countsFile(part), 'utf8')));
   else results.failures.push(`${part}: the checks in the region ended early`);

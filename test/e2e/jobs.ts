@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
-import type { Say } from '../../cli/progress';
 import { organization } from '../../environments/organization';
 import { Child } from '../../toolkit/clients/process';
+import type { Status } from '../../toolkit/io';
 import type { Review } from '../../toolkit/review/plan/review';
 import { workflows } from '../workflows/workflow';
 import type { Github } from './github';
@@ -144,7 +144,7 @@ export class Jobs {
 }
 
 /** Runs a script as GitHub runs a step. */
-export async function runStep(script: string, env: NodeJS.ProcessEnv, logFile: string, say?: Say) {
+export async function runStep(script: string, env: NodeJS.ProcessEnv, logFile: string, say?: Status) {
   const lines: string[] = [];
   const onLine = (line: string) => {
     lines.push(line);

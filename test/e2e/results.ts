@@ -1,27 +1,50 @@
-import { Steps } from '../../cli/progress';
+import { Listr, type ListrTask, PRESET_TIMER } from 'listr2';
+import { listrTask } from '../../cli/terminal/tasks';
+import { recordedTask, type Step, type StepResults } from '../../toolkit/steps';
 
-export { LeftOut as Skip, type Say } from '../../cli/progress';
-
-interface Counts {
-  readonly done: number;
-  readonly leftOut: number;
-  readonly failures: readonly string[];
-}
+export type { Status as Say } from '../../toolkit/io';
+export { LeftOut as Skip } from '../../toolkit/steps';
 
 /** Counts what a run shows. A check is a step: one fact to show, left out where this machine cannot show it. */
-export class Results extends Steps {
-  readonly check = this.step.bind(this);
+export class Results {
+  private readonly steps: StepResults = { done: [], skipped: [], failed: [] };
+  readonly failures = this.steps.failed;
 
-  /** Adds what another process has counted. @param saved Its {@link toJSON}. */
-  add({ done, leftOut, failures }: Counts): void {
-    this.done += done;
-    this.leftOut += leftOut;
-    this.failures.push(...failures);
+  readonly check = (title: string, run: Step['run']) => listrTask(recordedTask({ title, run }, this.steps));
+
+  /** Checks under a title. It is a failure too if they cannot be listed. @param concurrent How many at a time. */
+  phase(title: string, list: () => ListrTask[], concurrent = 1): ListrTask {
+    return {
+      title,
+      task: (_, task) => {
+        try {
+          return task.newListr(list(), { concurrent, exitOnError: false });
+        } catch (error) {
+          this.failures.push(`${title}: ${(error as Error).message}`);
+          throw error;
+        }
+      },
+    };
   }
 
-  toJSON(): Counts {
-    const { done, leftOut, failures } = this;
-    return { done, leftOut, failures };
+  /** Runs all, one after the other, whatever fails. */
+  async run(tasks: readonly ListrTask[]): Promise<void> {
+    await new Listr([...tasks], {
+      exitOnError: false,
+      registerSignalListeners: false,
+      fallbackRenderer: 'simple',
+      rendererOptions: { collapseSubtasks: false, collapseErrors: false, collapseSkips: false, timer: PRESET_TIMER },
+      fallbackRendererOptions: { timer: PRESET_TIMER },
+    }).run();
+  }
+
+  /** Adds what another process has counted. @param saved Its {@link toJSON}. */
+  add(saved: StepResults): void {
+    for (const kind of ['done', 'skipped', 'failed'] as const) this.steps[kind].push(...saved[kind]);
+  }
+
+  toJSON(): StepResults {
+    return this.steps;
   }
 
   /** The last words of the program, and its exit code. */
@@ -32,7 +55,8 @@ export class Results extends Steps {
   }
 
   /** The run's last line. */
-  override toString(): string {
-    return `${this.done} passed, ${this.failures.length} failed, ${this.leftOut} skipped`;
+  toString(): string {
+    const { done, failed, skipped } = this.steps;
+    return `${done.length} passed, ${failed.length} failed, ${skipped.length} skipped`;
   }
 }

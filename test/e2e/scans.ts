@@ -7,6 +7,7 @@ import { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { Block } from '../../synth/terraform-json';
 import { scans as pipelineScans } from '../../toolkit/review/scan/scans';
 import type { Written } from '../../toolkit/review/scan/written';
+import { testContext } from '../context';
 import { sampleOf } from '../sample';
 import type { Results } from './results';
 import { runFolder } from './run-folder';
@@ -17,7 +18,9 @@ export async function checkScans(results: Results): Promise<void> {
   write();
   await results.run([
     ...Object.entries(pipelineScans).map(([name, { title, run: scan }]) =>
-      results.check(`scan: ${title}`, (say) => scan({ outdir, stacks: stacksFor(name, stacks), repository: '.' }, say)),
+      results.check(`scan: ${title}`, (say) =>
+        scan({ context: testContext(), outdir, stacks: stacksFor(name, stacks), repository: '.' }, say),
+      ),
     ),
     ...Object.entries(plantedFaults).map(([name, { plant, finding }]) =>
       results.check(`scan: ${name} finds a planted fault`, async (say) => {
@@ -122,5 +125,5 @@ function plantedStack(outdir: string, resource: Block, required_providers: Block
   writeFileSync(join(directory, 'cdk.tf.json'), JSON.stringify(json));
   const environment = { name: 'dev', account: '111122223333', disposable: false, production: false };
   const stack = new SynthesizedStack({ name: 'dev-planted', environment, dependencies: [], directory }, json);
-  return { outdir, stacks: [stack], repository: '.' };
+  return { context: testContext(), outdir, stacks: [stack], repository: '.' };
 }

@@ -1,17 +1,20 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { stacksAt } from '../../synth/base-branch';
+import { loadProject } from '../../synth/load-project';
 import { commitWith } from './commit-with';
 
+const baseStacks = (ref: string) => stacksAt(loadProject(), ref, () => {});
+
 test('a commit that does not exist or cannot be synthesized is one sentence', () => {
-  expect(() => stacksAt('no-such-branch')).toThrow("There is no commit 'no-such-branch' here. Fetch it first.");
+  expect(() => baseStacks('no-such-branch')).toThrow("There is no commit 'no-such-branch' here. Fetch it first.");
   const broken = commitWith('main.ts', 'console.error("dev: network.cidr: wrong\\nmore"); process.exit(1);');
-  expect(() => stacksAt(broken)).toThrow(
+  expect(() => baseStacks(broken)).toThrow(
     /cannot be synthesized, so there is nothing to compare with: dev: network.cidr: wrong$/,
   );
 });
 
 test('a package that only the other commit needs is named', () => {
-  expect(() => stacksAt(commitWith('main.ts', "import 'left-pad';"))).toThrow('it needs the package left-pad.');
+  expect(() => baseStacks(commitWith('main.ts', "import 'left-pad';"))).toThrow('it needs the package left-pad.');
 });
 
 test('another commit is synthesized with its dependencies, despite an expired waiver, and nothing of the checkout stays', () => {
@@ -20,7 +23,7 @@ test('another commit is synthesized with its dependencies, despite an expired wa
     /(defineConfig\(.*?)environments,/s,
     `$1environments: environments.slice(0, 1), waivers: [${waiver}],`,
   );
-  const stacks = stacksAt(commitWith('strongroom.config.ts', config));
+  const stacks = baseStacks(commitWith('strongroom.config.ts', config));
   expect([...new Set(stacks.map(({ environment }) => environment.name))]).toEqual(['local']);
   const vault = stacks.find(({ name }) => name === 'local-vault');
   expect(vault).toMatchObject({ part: 'vault', dependencies: expect.arrayContaining(['local-vault-server']) });

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { stacksAt } from '../../synth/base-branch';
+import { loadProject } from '../../synth/load-project';
 import { config, Folder } from '../toolkit/review/check/small-project';
 
 /** Stands in for a program. Its one stack shows which library it has loaded, and its variables. */
@@ -51,15 +52,14 @@ beforeAll(() => {
 
 /** Synthesizes a commit from a subfolder of the project. */
 async function at(ref: string, variables: Readonly<Record<string, string>> = {}) {
-  const said = jest.spyOn(console, 'error').mockImplementation(() => {});
+  const said = jest.fn();
   const before = process.env;
   process.env = { ...before, ...variables };
   try {
-    const stacks = await repository.inside('infra/vendor', () => stacksAt(ref));
+    const stacks = await repository.inside('infra/vendor', () => stacksAt(loadProject(), ref, said));
     return { stacks, locals: stacks[0]?.locals.config, said: said.mock.calls.join('\n') };
   } finally {
     process.env = before;
-    said.mockRestore();
   }
 }
 

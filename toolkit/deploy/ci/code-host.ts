@@ -1,5 +1,6 @@
 import { UserError } from '../../../constructs/user-error';
 import { request } from '../../clients/web';
+import type { Identity } from '../../identity';
 
 /** The API of the code host that runs this job, and the names that it uses. */
 interface CodeHost {
@@ -61,7 +62,7 @@ function gitlab(variables: NodeJS.ProcessEnv): CodeHost {
 }
 
 /** @throws UserError outside a job with a token. */
-export function codeHost(variables = process.env): CodeHost {
+export function codeHost({ variables }: Identity): CodeHost {
   if (variables['GITHUB_API_URL'] && variables['GITHUB_TOKEN']) return github(variables);
   if (variables['CI_API_V4_URL'] && variables['GITLAB_TOKEN']) return gitlab(variables);
   throw new UserError('This is no job of GitHub or GitLab with a token in GITHUB_TOKEN or GITLAB_TOKEN.');
@@ -70,8 +71,7 @@ export function codeHost(variables = process.env): CodeHost {
 type Entry = Readonly<Record<string, unknown>>;
 
 /** Writes the comment of a pull request, or replaces the one that it has. @param text Its first line finds it again. */
-export async function writeComment(text: string): Promise<void> {
-  const host = codeHost();
+export async function writeComment(host: CodeHost, text: string): Promise<void> {
   if (!host.comments)
     throw new UserError('This job does not run for a pull request, so there is nothing to comment on.');
   const old = await find(host, `${host.comments}?`, 'body', text);
@@ -80,8 +80,7 @@ export async function writeComment(text: string): Promise<void> {
 }
 
 /** Opens an issue, or updates the one that is open. Without changes, closes it. @param text Its first line finds it again. */
-export async function writeIssue(title: string, text: string, isOpen: boolean): Promise<void> {
-  const host = codeHost();
+export async function writeIssue(host: CodeHost, title: string, text: string, isOpen: boolean): Promise<void> {
   const { id, text: field } = host.issue;
   const old = await find(host, `${host.openIssues}&`, field, text);
   const content = { title, [field]: text };

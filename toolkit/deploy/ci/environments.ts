@@ -1,5 +1,6 @@
 import type { Project } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
+import { setting } from '../../machine';
 
 /** Names of the environments that are not disposable, in the order in which they are applied. */
 export function lastingEnvironments({ environments }: Project): readonly string[] {
@@ -8,7 +9,7 @@ export function lastingEnvironments({ environments }: Project): readonly string[
 
 /** Names in STRONGROOM_ENVIRONMENTS, by which a team limits its pipelines to what it has deployed. */
 export function chosenEnvironments(): readonly string[] {
-  return (process.env['STRONGROOM_ENVIRONMENTS'] ?? '').split(/[\s,]+/).filter(Boolean);
+  return (setting('STRONGROOM_ENVIRONMENTS') ?? '').split(/[\s,]+/).filter(Boolean);
 }
 
 /** The environments that pipelines plan and apply, in their order. @throws UserError if STRONGROOM_ENVIRONMENTS names another one. */

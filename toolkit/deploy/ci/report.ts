@@ -1,9 +1,10 @@
 import { code } from '../../../checks/markdown-text';
+import type { Project } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
+import type { Context } from '../../context';
 import { COMMENT_BYTES, comment, commentMarker } from '../../review/plan/comment';
 import { headline } from '../../review/plan/words';
-import { writeComment, writeIssue } from './code-host';
+import { codeHost, writeComment, writeIssue } from './code-host';
 import { changedEnvironments, isComplete, type Reviews, readReviews } from './reviews';
 
 /** GitHub's limit for the summary of a step, without the line end that follows it. */
@@ -12,27 +13,25 @@ const SUMMARY_BYTES = 1024 * 1024 - 1;
 /** A comment without room for the review names this many stacks that are not applied. */
 const NAMED_STACKS = 500;
 
-/** Prints the merged reviews of a folder as Markdown, or the environments to apply and the digests of their saved plans as JSON. */
-export function printSummary(folder: string, { changed }: { readonly changed?: boolean }): void {
-  const reviews = readReviews(folder);
-  console.log(changed ? JSON.stringify(toApply(reviews)) : markdown(reviews, SUMMARY_BYTES));
-  requireAny(reviews, folder);
+/** Returns the merged reviews as Markdown, for the summary of a run. */
+export function summaryOf(reviews: Reviews): string {
+  return markdown(reviews, SUMMARY_BYTES);
 }
 
-export async function commentOnPullRequest(folder: string): Promise<void> {
-  const reviews = readReviews(folder);
-  await writeComment(post(reviews));
+export async function commentOnPullRequest({ project, identity }: Context, folder: string): Promise<void> {
+  const reviews = readReviews(project, folder);
+  await writeComment(codeHost(identity), post(reviews));
   requireAny(reviews, folder);
 }
 
 /** Keeps one issue open while an environment differs from the program, or cannot be planned. */
-export async function reportDrift(folder: string): Promise<void> {
-  const reviews = readReviews(folder);
+export async function reportDrift({ project, identity }: Context, folder: string): Promise<void> {
+  const reviews = readReviews(project, folder);
   const { environments, notApplied = [] } = reviews.review;
   const differing = [...changedEnvironments(reviews.review), ...notApplied.map(({ environment }) => environment)];
   const names = environments.filter((name) => differing.includes(name));
   const title = names.length > 0 ? `${names.join(', ')}: not as main says` : 'Not all environments can be planned';
-  await writeIssue(title, post(reviews), names.length > 0 || heldBack(reviews).length > 0);
+  await writeIssue(codeHost(identity), title, post(reviews), names.length > 0 || heldBack(reviews).length > 0);
   requireAny(reviews, folder);
 }
 
@@ -49,14 +48,14 @@ interface ToApply {
   readonly approval?: string;
 }
 
-function toApply(reviews: Reviews): readonly ToApply[] {
+/** The environments to apply, with the digests of their saved plans. */
+export function toApply(project: Project, reviews: Reviews): readonly ToApply[] {
   const { order, review } = reviews;
   const ready = order.slice(0, order.length - heldBack(reviews).length);
   const changed = changedEnvironments(review);
   // Also the unchanged ones before a changed one: their last apply may have failed its verification.
   return ready.slice(0, ready.findLastIndex((name) => changed.includes(name)) + 1).map((environment) => {
-    const approval = loadProject().environments.find(({ name }) => name === environment)?.logins.github
-      ?.applyEnvironment;
+    const approval = project.environments.find(({ name }) => name === environment)?.logins.github?.applyEnvironment;
     return {
       environment,
       digest: review.saved?.[environment],
@@ -109,7 +108,8 @@ function warnings(reviews: Reviews): readonly string[] {
   ];
 }
 
-function requireAny({ review }: Reviews, folder: string): void {
+/** @throws UserError if no job has written a review. */
+export function requireAny({ review }: Reviews, folder: string): void {
   if (review.environments.length === 0)
     throw new UserError(`There is no review in '${folder}'. See why the plans failed.`);
 }

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { loadProject } from '../../../synth/load-project';
+import type { Project } from '../../../config/project';
 import { facts, type Review } from '../../review/plan/review';
 import { hasChanges } from '../../review/plan/words';
 import { chosenEnvironments, lastingEnvironments } from './environments';
@@ -20,8 +20,7 @@ export interface Reviews {
  *
  * @param folder Folder with the output of `strongroom plan <environment> --json`, as `<environment>.json`.
  */
-export function readReviews(folder: string): Reviews {
-  const project = loadProject();
+export function readReviews(project: Project, folder: string): Reviews {
   const written = readdirSync(folder).flatMap((file) => (file.endsWith('.json') ? basename(file, '.json') : []));
   const chosen = chosenEnvironments();
   const names = [...(chosen.length > 0 ? chosen : lastingEnvironments(project)), ...written];

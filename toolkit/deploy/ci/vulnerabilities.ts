@@ -1,28 +1,28 @@
 import { code } from '../../../checks/markdown-text';
-import { loadProject } from '../../../synth/load-project';
 import { defaultOutdir } from '../../../synth/outdir';
 import { stacksIn } from '../../../synth/written-stacks';
+import type { Context } from '../../context';
 import { COMMENT_BYTES } from '../../review/plan/comment';
 import { type ImageReport, publishedImages, reportImages, wayOut } from '../../review/scan/images';
 import { counted } from '../../text';
 import { codeHost, writeIssue } from './code-host';
 
 /** Scans all images that `npm start` has written, and keeps one issue open while one has a finding, or cannot be scanned. */
-export async function reportVulnerabilities(): Promise<void> {
+export async function reportVulnerabilities(context: Context): Promise<void> {
+  const { project, identity, io } = context;
   // Fails without a token before the scan, which takes minutes.
-  codeHost();
-  const project = loadProject();
-  const images = publishedImages(stacksIn(defaultOutdir()), project);
-  const reports = await reportImages(images, project.waivers, (image) => console.error(`Scanning ${image}`));
+  const host = codeHost(identity);
+  const images = publishedImages(stacksIn(defaultOutdir(project.root), project), project);
+  const reports = await reportImages(context, images, project.waivers, (image) => io.info(`Scanning ${image}`));
   const failed = reports.filter(({ error }) => error).length;
   const vulnerable = reports.length - failed;
   const title =
     `${vulnerable} of ${counted(images.length, 'image')} ${vulnerable === 1 ? 'has' : 'have'} serious vulnerabilities with a fix` +
     (failed > 0 ? `, ${failed} could not be scanned` : '');
-  console.log(issueText(title, reports, Infinity));
+  io.print(issueText(title, reports, Infinity));
   let lines = 50;
   while (lines > 0 && Buffer.byteLength(issueText(title, reports, lines)) > COMMENT_BYTES) lines--;
-  await writeIssue(title, issueText(title, reports, lines), reports.length > 0);
+  await writeIssue(host, title, issueText(title, reports, lines), reports.length > 0);
 }
 
 /** @param most Number of lines for each image. */

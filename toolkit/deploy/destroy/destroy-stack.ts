@@ -23,7 +23,7 @@ import { ApplyRecords } from '../../review/plan/apply-records';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
 import { counted, printable, table } from '../../text';
-import { refuseWithoutAccess } from '../apply/apply';
+import { refuseWithoutAccess } from '../cluster-access';
 import { refuseWhileUsed } from './stack-users';
 import { objectsOf, type StateObject } from './state-objects';
 import { VaultRemoval } from './vault-removal';
@@ -81,7 +81,7 @@ export async function destroyStack(name: string, part: string, { yes }: { readon
     console.error(announcement(part, objects));
     if (!yes) await confirm(environment, full);
 
-    await new ApplyRecords(environment, stacks).applying(stack, undefined, async () => {
+    await new ApplyRecords(ambient(environment), stacks).applying(stack, undefined, async () => {
       await removal?.run((line) => console.error(line));
       const done = await runStacks(ambient(), [stack], 'destroy', async (terraform) => {
         await terraform.forget(stack, removal?.deleted.map(({ address }) => address) ?? []);

@@ -9,6 +9,7 @@ import { stacksAt } from '../../../synth/base-branch';
 import { loadProject } from '../../../synth/load-project';
 import { synthesize } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { ambient } from '../../ambient';
 import { accessChanges, accessPages } from '../../project/generated/from-stacks';
 import { staleFiles, writeFiles } from '../../project/generated/stale-files';
 import { counted } from '../../text';
@@ -65,7 +66,7 @@ function summary(report: AccessReport): string {
 }
 
 function writeHtml(reports: readonly AccessReport[], base?: string): void {
-  const old = base === undefined ? [] : stacksAt(base);
+  const old = base === undefined ? [] : stacksAt(ambient().project, base, ambient().io.info);
   const compared = reports.map((now) => {
     const stacks = old.filter(({ environment }) => environment.name === now.environment);
     return { now, ...(stacks.length > 0 && { before: accessReport(now.environment, stacks) }) };

@@ -3,14 +3,15 @@ import {
   HeadObjectCommand,
   PutObjectCommand,
   paginateListObjectsV2,
-  S3Client,
+  type S3Client,
 } from '@aws-sdk/client-s3';
 import pLimit from 'p-limit';
 import type { Environment } from '../../../config/environment';
 import { stateBucket, stateFolder, stateKey } from '../../../stacks/names';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { ambient } from '../../ambient';
-import { awsAccess, awsRefusal } from '../../clients/aws';
+import { awsRefusal } from '../../clients/aws';
+import { bucketClient } from '../../clients/bucket';
+import type { Context, Target } from '../../context';
 import { type State, stateEncryption, storedState } from '../../terraform/state-store';
 import { lookedUp } from './looked-up';
 import { digestOf, filesDigest, hasOtherInputs } from './stack-digest';
@@ -33,22 +34,28 @@ export type ApplyStatus = 'applied' | 'changed' | 'new' | 'unknown';
  * that writes the state invalidates it: Terraform alone, an older Strongroom, a destroy, a restore.
  */
 export class ApplyRecords {
+  private readonly environment: Environment;
   private readonly s3: S3Client;
   private readonly limit = pLimit(16);
   private readonly states = new Map<string, Promise<State | undefined>>();
 
   /** @param stacks With all stacks of the environment. Their files must be written. */
   constructor(
-    private readonly environment: Environment,
+    private readonly context: Context & Target,
     private readonly stacks: readonly SynthesizedStack[],
   ) {
-    this.s3 = new S3Client(awsAccess(ambient(environment)));
+    this.s3 = bucketClient(context);
+    this.environment = context.environment;
   }
 
   /** Call it before the plan, and after the applies of earlier stacks. @returns nothing if the inputs are unknown */
   async inputsOf(stack: SynthesizedStack): Promise<Inputs | undefined> {
     try {
-      return { files: filesDigest(stack), reads: await this.readsOf(stack), state: await this.versionOf(stack) };
+      return {
+        files: filesDigest(stack, this.context.project.root),
+        reads: await this.readsOf(stack),
+        state: await this.versionOf(stack),
+      };
     } catch {
       // The stack is planned, and Terraform reports why it cannot read a state.
       return undefined;
@@ -72,7 +79,10 @@ export class ApplyRecords {
 
   /** Names of the stacks that have resources, and are no longer in the program. @throws UserError if the bucket cannot be listed. */
   async removedStacks(): Promise<readonly string[]> {
-    const request = { ...this.bucket(), Prefix: `${stateFolder(this.environment)}/${this.environment.name}-` };
+    const request = {
+      Bucket: stateBucket(this.environment),
+      Prefix: `${stateFolder(this.environment)}/${this.environment.name}-`,
+    };
     const declared = new Set(this.stacks.map(({ name }) => name));
     const removed: string[] = [];
     try {
@@ -109,7 +119,7 @@ export class ApplyRecords {
   async record(stack: SynthesizedStack, inputs: Inputs | undefined): Promise<void> {
     if (!inputs?.state) return;
     await this.write(stack, inputs).catch(({ message }: Error) =>
-      console.error(`${message} Until then, plan --affected cannot leave out ${stack.name}.`),
+      this.context.io.info(`${message} Until then, plan --affected cannot leave out ${stack.name}.`),
     );
   }
 
@@ -148,7 +158,7 @@ export class ApplyRecords {
   }
 
   private stateOf(name: string): Promise<State | undefined> {
-    const reading = this.states.get(name) ?? storedState(ambient(this.environment), name).then(({ state }) => state);
+    const reading = this.states.get(name) ?? storedState(this.context, name).then(({ state }) => state);
     this.states.set(name, reading);
     return reading;
   }
@@ -156,7 +166,7 @@ export class ApplyRecords {
   private async versionOf({ name }: SynthesizedStack): Promise<string | undefined> {
     const key = stateKey(this.environment, name);
     const head = (Key: string) =>
-      this.s3.send(new HeadObjectCommand({ ...this.bucket(), Key })).catch((error: Error) => {
+      this.s3.send(new HeadObjectCommand({ Bucket: stateBucket(this.environment), Key })).catch((error: Error) => {
         if (error.name !== 'NotFound') throw error;
       });
     // A lock means that Terraform runs, or was killed before it wrote the state.
@@ -184,10 +194,6 @@ export class ApplyRecords {
 
   private placeOf({ name }: SynthesizedStack) {
     const folder = this.environment.existing.stateBucket ? `${stateFolder(this.environment)}/` : '';
-    return { ...this.bucket(), Key: `${folder}_applied/${name}.json` };
-  }
-
-  private bucket() {
-    return { Bucket: stateBucket(this.environment), ExpectedBucketOwner: this.environment.account };
+    return { Bucket: stateBucket(this.environment), Key: `${folder}_applied/${name}.json` };
   }
 }

@@ -1,6 +1,6 @@
-import type { Environment } from '../../../config/environment';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Plan } from '../../clients/terraform';
+import type { Context, Target } from '../../context';
 import { ApplyRecords } from './apply-records';
 import { changedResources } from './changed-resource';
 import type { NotAppliedStack } from './review';
@@ -13,12 +13,13 @@ import type { NotAppliedStack } from './review';
  * @param sinceBase Differences from the base branch, by name of stack. Empty without a base.
  */
 export async function notAppliedIn(
-  environment: Environment,
+  context: Context & Target,
   all: readonly SynthesizedStack[],
   covered: ReadonlySet<string>,
   sinceBase: ReadonlyMap<string, { readonly plan: Plan }>,
 ): Promise<readonly NotAppliedStack[]> {
-  const records = new ApplyRecords(environment, all);
+  const { environment, io } = context;
+  const records = new ApplyRecords(context, all);
   const examine = async (stack: SynthesizedStack): Promise<readonly NotAppliedStack[]> => {
     const { name, part } = stack;
     const identity = { name, environment: environment.name, part };
@@ -35,7 +36,7 @@ export async function notAppliedIn(
   const unplanned = all.filter((stack) => stack.environment.name === environment.name && !covered.has(stack.name));
   const declared = await Promise.all(unplanned.map(examine));
   const removed = await records.removedStacks().catch(({ message }: Error) => {
-    console.error(`${message} The review can lack removed stacks.`);
+    io.info(`${message} The review can lack removed stacks.`);
     return [];
   });
   return [

@@ -3,9 +3,10 @@ import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { wavesAmong } from '../../../synth/waves';
-import { ambient, logFolder } from '../../ambient';
 import type { Terraform } from '../../clients/terraform';
 import { wayOutOf } from '../../clients/terraform-failure';
+import type { Context } from '../../context';
+import { logFolderOf } from '../../paths';
 import { runStacks } from '../../terraform/run-stacks';
 import { ApplyRecords, type Inputs } from './apply-records';
 import { losesLookedUp, mendedBy, type PlannedStack, waitsFor } from './planned-stack';
@@ -29,23 +30,26 @@ interface PlannedStacks {
 
 /** Plans stacks with Terraform. @param all All stacks of the environments. Their files must be written. */
 export async function planStacks(
+  context: Context,
   environments: readonly Environment[],
   all: readonly SynthesizedStack[],
   wanted: readonly SynthesizedStack[],
   { affected, saveAs }: Options,
 ): Promise<PlannedStacks> {
-  const records = new Map(environments.map((one) => [one.name, new ApplyRecords(one, all)]));
+  const records = new Map(
+    environments.map((environment) => [environment.name, new ApplyRecords({ ...context, environment }, all)]),
+  );
   const within = (name: string) => wanted.filter(({ environment }) => environment.name === name);
   const upToDate = affected ? await Promise.all([...records].map(([name, own]) => own.upToDate(within(name)))) : [];
   const chosen = withReaders(wanted, new Set(upToDate.flat()));
   const outcomes = new Map<string, PlannedStack>();
   const files = new Map<string, Uint8Array>();
   const inputs: Record<string, Inputs | undefined> = {};
-  const done = await runStacks(ambient(), chosen, 'plan', async (terraform, stack) => {
+  const done = await runStacks(context, chosen, 'plan', async (terraform, stack) => {
     if (saveAs) inputs[stack.name] = await records.get(stack.environment.name)!.inputsOf(stack);
     let failure: UserError | undefined;
     const keep = (file: string) => saveAs && files.set(stack.name, readFileSync(file));
-    const outcome = await planOne(terraform, stack, outcomes, keep, (error) => {
+    const outcome = await planOne(context, terraform, stack, outcomes, keep, (error) => {
       failure = error;
     });
     outcomes.set(stack.name, outcome);
@@ -57,12 +61,12 @@ export async function planStacks(
     if (earlier.length > 0) outcomes.set(stack.name, { waitsFor: earlier });
   }
   const leftOut = wanted.map(({ name }) => name).filter((name) => !outcomes.has(name));
-  if (saveAs && !done) console.error('Nothing was saved, because not all stacks could be planned.');
+  if (saveAs && !done) context.io.info('Nothing was saved, because not all stacks could be planned.');
   if (!saveAs || !done) return { outcomes, leftOut };
   const saved: Record<string, string> = {};
   for (const environment of environments) {
     const own = new Set(within(environment.name).map(({ name }) => name));
-    saved[environment.name] = await savePlans(environment, saveAs, {
+    saved[environment.name] = await savePlans({ ...context, environment }, saveAs, {
       files: new Map([...files].filter(([name]) => own.has(name))),
       inputs: Object.fromEntries(Object.entries(inputs).filter(([name]) => own.has(name))),
       leftOut: leftOut.filter((name) => own.has(name)),
@@ -83,6 +87,7 @@ function withReaders(stacks: readonly SynthesizedStack[], upToDate: ReadonlySet<
 }
 
 async function planOne(
+  { project, identity }: Context,
   terraform: Terraform,
   stack: SynthesizedStack,
   planned: ReadonlyMap<string, PlannedStack>,
@@ -91,7 +96,7 @@ async function planOne(
 ): Promise<PlannedStack> {
   const earlier = waitsFor(stack, planned);
   if (earlier.length > 0) return { waitsFor: earlier };
-  if (!process.env['VAULT_TOKEN'] && stack.uses('vault')) {
+  if (!identity.variables['VAULT_TOKEN'] && stack.uses('vault')) {
     return { problem: 'It is inside Vault. Log in, and put the token into VAULT_TOKEN.' };
   }
   try {
@@ -106,7 +111,7 @@ async function planOne(
     if (first.length > 0) return { waitsFor: first };
     // A review is published, so only the terminal gets Terraform's own words. Other errors can quote the plan.
     if (error instanceof UserError) onFailure(error);
-    const problem = `Terraform cannot plan it. The reason is in ${logFolder}/${stack.name}.log.`;
+    const problem = `Terraform cannot plan it. The reason is in ${logFolderOf(project)}/${stack.name}.log.`;
     return { problem: [problem, wayOutOf(output)].filter(Boolean).join(' ') };
   }
 }

@@ -1,25 +1,25 @@
+import type { Project } from '../../../config/project';
 import { suggestion } from '../../../constructs/suggestion';
 import { UserError } from '../../../constructs/user-error';
 import { defaultBranch, stacksAt } from '../../../synth/base-branch';
-import { loadProject } from '../../../synth/load-project';
 import { environmentNamed, synthesize } from '../../../synth/synthesize';
 import type { Synthesis } from '../../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { ambient } from '../../ambient';
 import { callerIn, hasCredentials } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
-import { comment } from './comment';
+import { withStoredToken } from '../../clients/vault-connection';
+import type { Context } from '../../context';
+import type { Identity } from '../../identity';
 import { notAppliedIn } from './not-applied';
 import { planStacks } from './plan-stacks';
 import { type Review, review } from './review';
 import { currentCommit } from './saved-plans';
 import { synthesizedPlan } from './synthesized-plan';
-import { terminalText } from './terminal';
 import { hasChanges } from './words';
 
-interface PlanOptions {
-  readonly json?: boolean;
-  readonly comment?: boolean;
+export interface PlanOptions {
+  /** Environments and stacks, such as `dev` and `network`. @default - all environments that are not disposable */
+  readonly names?: readonly string[];
   /** Save the plans for `strongroom apply --saved`. */
   readonly save?: boolean;
   /** Branch or commit to compare with, instead of what is deployed. */
@@ -30,43 +30,47 @@ interface PlanOptions {
   readonly affected?: boolean;
 }
 
-interface PlanResult {
-  readonly reviewed: Review;
-  readonly exitCode: number;
+export interface PlanResult {
+  readonly review: Review;
+  /** Outcome of the selected stacks. It is `incomplete` if a stack cannot be planned, or if the changes of access are unknown. */
+  readonly outcome: 'unchanged' | 'changed' | 'incomplete';
 }
 
-/** @param names Environments and stacks, such as `dev network`. Empty for all environments that are not disposable. */
-export async function plan(names: readonly string[], options: PlanOptions): Promise<void> {
-  const { json, save, since, affected = false } = options;
-  if (json && options.comment) throw new UserError('--json and --comment cannot be used together. Choose one.');
+/** Reviews what an apply would change. Without a login to AWS, it compares the program with the default branch. */
+export async function plan(context: Context, options: PlanOptions = {}): Promise<PlanResult> {
+  const { project, identity } = context;
+  const { names = [], save, since, affected = false } = options;
   if (since !== undefined && (save || options.base !== undefined))
     throw new UserError('--since cannot be used with --save or --base. Choose one.');
   if (save && options.base !== undefined)
     throw new UserError('--save needs plans of Terraform, which --base does not make.');
   if (affected && options.base !== undefined)
     throw new UserError('--affected chooses plans of Terraform, which --base does not make.');
-  const commit = save ? currentCommit() : undefined;
-  const synthesis = synthesizeFor(names);
+  const commit = save ? currentCommit(project) : undefined;
+  const synthesis = synthesizeFor(project, names);
   // The stack `bootstrap` has a command of its own. Without credentials, it is compared like the others.
   const deployed = select(names, synthesis, options.base !== undefined);
   const base =
-    options.base ?? (save || (await hasCredentials(ambient().identity)) ? undefined : (since ?? defaultBranch()));
-  const { reviewed, exitCode } =
-    base === undefined
-      ? await planned(deployed, synthesis, affected, commit, since)
-      : compared(select(names, synthesis, true), synthesis, base);
-  if (json) console.log(JSON.stringify(reviewed, null, 2));
-  else console.log(options.comment ? comment(reviewed) : terminalText(reviewed));
-  process.exitCode = exitCode;
+    options.base ?? (save || (await hasCredentials(identity)) ? undefined : (since ?? defaultBranch(project)));
+  if (base !== undefined) return compared(context, select(names, synthesis, true), synthesis, base);
+  const loggedIn = { ...context, identity: await identityFor(identity, deployed) };
+  return planned(loggedIn, deployed, synthesis, affected, commit, since);
+}
+
+/** The token that `vault login` stored belongs to one Vault, so it is used only for the stacks of one environment. */
+async function identityFor(identity: Identity, stacks: readonly SynthesizedStack[]): Promise<Identity> {
+  const insideVault = stacks.filter((stack) => stack.uses('vault'));
+  const environments = new Set(insideVault.map(({ environment }) => environment.name));
+  return environments.size === 1 ? withStoredToken({ identity, stacks: insideVault }) : identity;
 }
 
 /** Synthesizes all environments, or the only one that the names mean. */
-function synthesizeFor(names: readonly string[]): Synthesis {
-  const environments = loadProject().environments;
+function synthesizeFor(project: Project, names: readonly string[]): Synthesis {
+  const { environments } = project;
   const isIn = (environment: string) => (name: string) => `${name}-`.startsWith(`${environment}-`);
   const [environment, ...others] = environments.map(({ name }) => name).filter((name) => names.some(isIn(name)));
   const isOnly = environment && others.length === 0 && (names.includes(environment) || names.every(isIn(environment)));
-  return synthesize({ environments, ...(isOnly && { environment }) });
+  return synthesize({ project, ...(isOnly && { environment }) });
 }
 
 /** Selects stacks by full name, or by environment and name of the stack there. */
@@ -103,11 +107,16 @@ function select(
 }
 
 /** Reviews the difference from another branch. */
-function compared(wanted: readonly SynthesizedStack[], { stacks, environments }: Synthesis, base: string): PlanResult {
-  const old = stacksAt(base);
+function compared(
+  { project, io }: Context,
+  wanted: readonly SynthesizedStack[],
+  { stacks, environments }: Synthesis,
+  base: string,
+): PlanResult {
+  const old = stacksAt(project, base, io.info);
   const left = inSameEnvironments(wanted, stacks);
   const reviewed = { ...review(left, new Map(differences(wanted, old)), removed(old, left, environments)), base };
-  return { reviewed, exitCode: exitCodeOf(reviewed) };
+  return { review: reviewed, outcome: outcomeOf(reviewed) };
 }
 
 function differences(wanted: readonly SynthesizedStack[], old: readonly SynthesizedStack[]) {
@@ -130,26 +139,27 @@ function removed(
 
 /** Reviews plans of Terraform. @param saveAs Commit to save them for. @default - they are not saved */
 async function planned(
+  context: Context,
   selected: readonly SynthesizedStack[],
   { environments, stacks, write }: Synthesis,
   affected: boolean,
   saveAs?: string,
   since?: string,
 ): Promise<PlanResult> {
+  const { project, identity, io } = context;
   // The Vault of a recovery environment is empty until a failover, so nobody can log in to it.
   const standsBy = (stack: SynthesizedStack) =>
     stack.uses('vault') &&
-    !process.env['VAULT_TOKEN'] &&
+    !identity.variables['VAULT_TOKEN'] &&
     environmentNamed(environments, stack.environment.name).seal.replicaOf !== undefined;
   const wanted = selected.filter((stack) => !standsBy(stack));
-  for (const { name } of selected.filter(standsBy))
-    console.error(`${name} is left out: its Vault waits for a failover.`);
-  const old = since === undefined ? undefined : stacksAt(since);
+  for (const { name } of selected.filter(standsBy)) io.info(`${name} is left out: its Vault waits for a failover.`);
+  const old = since === undefined ? undefined : stacksAt(project, since, io.info);
   await terraformVersion();
   const concerned = environments.filter((one) => wanted.some(({ environment }) => environment === one));
-  await Promise.all(concerned.map((environment) => callerIn(ambient(environment))));
+  await Promise.all(concerned.map((environment) => callerIn({ identity, environment })));
   write();
-  const { outcomes, leftOut, saved } = await planStacks(concerned, stacks, wanted, { affected, saveAs });
+  const { outcomes, leftOut, saved } = await planStacks(context, concerned, stacks, wanted, { affected, saveAs });
   const left = inSameEnvironments(wanted, stacks);
   const covered = new Set([
     ...leftOut,
@@ -158,7 +168,9 @@ async function planned(
   const unplanned = left.filter(({ name }) => !covered.has(name));
   const sinceBase = new Map(old && differences(unplanned, old));
   const notApplied = (
-    await Promise.all(concerned.map((environment) => notAppliedIn(environment, stacks, covered, sinceBase)))
+    await Promise.all(
+      concerned.map((environment) => notAppliedIn({ ...context, environment }, stacks, covered, sinceBase)),
+    )
   ).flat();
   const reviewWith = (others: readonly { readonly name: string }[]): Review => {
     const compared = [...sinceBase].filter(([name]) => others.some((stack) => stack.name === name));
@@ -169,14 +181,14 @@ async function planned(
   // The other stacks add facts. Pipelines decide by `stacks` and by the exit code what they apply.
   const ofSelected = reviewWith(bootstrap);
   return {
-    reviewed: {
+    review: {
       ...(changed.length > 0 ? reviewWith([...bootstrap, ...changed]) : ofSelected),
       stacks: ofSelected.stacks,
       ...(affected && { leftOut }),
       notApplied,
       ...(saved && { saved }),
     },
-    exitCode: exitCodeOf(ofSelected),
+    outcome: outcomeOf(ofSelected),
   };
 }
 
@@ -188,8 +200,8 @@ function inSameEnvironments(
   return stacks.filter(({ environment }) => some.some((one) => one.environment === environment));
 }
 
-function exitCodeOf({ stacks, losses, accessUnknown }: Review): number {
-  if (accessUnknown.length > 0 || stacks.some(({ problem }) => problem !== undefined)) return 1;
+function outcomeOf({ stacks, losses, accessUnknown }: Review): PlanResult['outcome'] {
+  if (accessUnknown.length > 0 || stacks.some(({ problem }) => problem !== undefined)) return 'incomplete';
   const differs = losses.length > 0 || stacks.some((stack) => hasChanges(stack) || stack.afterWave !== undefined);
-  return differs ? 2 : 0;
+  return differs ? 'changed' : 'unchanged';
 }

@@ -1,21 +1,23 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { GetObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3';
+import { GetObjectCommand, PutObjectCommand } from '@aws-sdk/client-s3';
 import type { Environment } from '../../../config/environment';
+import type { Project } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
 import { planBucket, planKeyArn } from '../../../stacks/names';
 import { terraformProgram } from '../../../synth/terraform-program';
-import { ambient } from '../../ambient';
-import { awsAccess, awsRefusal } from '../../clients/aws';
+import { awsRefusal } from '../../clients/aws';
+import { bucketClient } from '../../clients/bucket';
 import { terraformVersion } from '../../clients/terraform';
+import type { Target } from '../../context';
 import { stateEncryption } from '../../terraform/state-store';
 import type { Inputs } from './apply-records';
 
 /** Plan files by name of stack. */
-export type PlanFiles = ReadonlyMap<string, Uint8Array>;
+type PlanFiles = ReadonlyMap<string, Uint8Array>;
 
 /** The plans of one review of an environment. */
-interface Plans {
+export interface Plans {
   readonly files: PlanFiles;
   /** What each plan was made from, by name of stack. */
   readonly inputs: Readonly<Record<string, Inputs | undefined>>;
@@ -37,7 +39,7 @@ interface SavedPlans extends Partial<Omit<Plans, 'files'>> {
  *
  * @returns their digest, by which {@link readPlans} recognizes them.
  */
-export async function savePlans(environment: Environment, commit: string, { files, ...rest }: Plans): Promise<string> {
+export async function savePlans(target: Target, commit: string, { files, ...rest }: Plans): Promise<string> {
   const plans = Object.fromEntries([...files].map(([stack, file]) => [stack, Buffer.from(file).toString('base64')]));
   const saved: SavedPlans = {
     terraform: await terraformVersion(),
@@ -45,12 +47,15 @@ export async function savePlans(environment: Environment, commit: string, { file
     plans,
     ...rest,
   };
+  const { environment } = target;
   const object = placeOf(environment, commit);
   const Body = JSON.stringify(saved);
   const put = new PutObjectCommand({ ...object, Body, ...stateEncryption(environment, planKeyArn(environment)) });
-  await new S3Client(awsAccess(ambient(environment))).send(put).catch((error: Error) => {
-    throw awsRefusal(`Cannot save plans in the bucket ${object.Bucket}`, error);
-  });
+  await bucketClient(target)
+    .send(put)
+    .catch((error: Error) => {
+      throw awsRefusal(`Cannot save plans in the bucket ${object.Bucket}`, error);
+    });
   return digestOf(Body);
 }
 
@@ -60,10 +65,11 @@ export async function savePlans(environment: Environment, commit: string, { file
  * @param digest Of the plans that were reviewed. @default - any plans of the commit
  * @throws UserError if there are none, they have another digest, or this Terraform cannot apply them.
  */
-export async function readPlans(environment: Environment, commit: string, digest?: string): Promise<Plans> {
+export async function readPlans(target: Target, commit: string, digest?: string): Promise<Plans> {
+  const { environment } = target;
   const object = placeOf(environment, commit);
   const again = `Save and review them again: npx strongroom plan ${environment.name} --save`;
-  const text = await new S3Client(awsAccess(ambient(environment)))
+  const text = await bucketClient(target)
     .send(new GetObjectCommand(object))
     .then(({ Body }) => Body!.transformToString())
     .catch((error: Error) => {
@@ -103,13 +109,12 @@ function placeOf(environment: Environment, commit: string) {
   return {
     Bucket: planBucket(environment),
     Key: `${commit}.json`,
-    ExpectedBucketOwner: environment.account,
   };
 }
 
 /** Commit of the checkout. @throws UserError if files differ from the commit: nobody could review them. */
-export function currentCommit(): string {
-  const git = (...args: readonly string[]) => execFileSync('git', args, { encoding: 'utf8' }).trim();
+export function currentCommit({ root }: Project): string {
+  const git = (...args: readonly string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
   const [changed] = git('status', '--porcelain', '--untracked-files=no').split('\n');
   if (changed)
     throw new UserError(`Saved plans belong to a commit, but there are changes (${changed}). Commit them first.`);

@@ -3,16 +3,16 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { missingPassword } from '../../../constructs/vault/engines/database-throw-away-password';
 import { stateKey, vaultAddressVariable } from '../../../stacks/names';
-import { inProject } from '../../../synth/project-root';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { blocks } from '../../../synth/terraform-json';
+import { setting } from '../../machine';
 
 export function digestOf(content: string | Buffer): string {
   return createHash('sha256').update(content).digest('hex');
 }
 
 /** Digest of the written files that Terraform reads in the folder of a stack. It is the same on every machine. */
-export function filesDigest({ directory }: SynthesizedStack): string {
+export function filesDigest({ directory }: SynthesizedStack, projectRoot: string): string {
   const names = readdirSync(directory);
   const assets = names.includes('assets')
     ? readdirSync(join(directory, 'assets'), { recursive: true, encoding: 'utf8' }).map((path) => join('assets', path))
@@ -21,14 +21,14 @@ export function filesDigest({ directory }: SynthesizedStack): string {
     .filter((path) => statSync(join(directory, path)).isFile())
     .map((path) => {
       const content = readFileSync(join(directory, path));
-      return `${path.replaceAll(sep, '/')} ${digestOf(path === 'cdk.tf.json' ? portable(String(content)) : content)}`;
+      return `${path.replaceAll(sep, '/')} ${digestOf(path === 'cdk.tf.json' ? portable(String(content), projectRoot) : content)}`;
     });
   return digestOf(files.sort().join('\n'));
 }
 
 /** Replaces the folders of this machine. A chart in a folder is identified by its pinned version. */
-function portable(json: string): string {
-  const folders = { charts: process.env['STRONGROOM_CHARTS'], project: inProject() };
+function portable(json: string, projectRoot: string): string {
+  const folders = { charts: setting('STRONGROOM_CHARTS'), project: projectRoot };
   return Object.entries(folders).reduce(
     (text, [name, folder]) =>
       folder ? text.replaceAll(JSON.stringify(resolve(folder) + sep).slice(0, -1), `"<${name}>/`) : text,

@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { admittedObjects, approvedFolder, refusedObjects } from '../../../checks/scans/admission-examples';
-import { LeftOut, type Say } from '../../../cli/progress';
 import { UserError } from '../../../constructs/user-error';
 import { customResources } from '../../../synth/custom-resources';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Block } from '../../../synth/terraform-json';
+import type { Status } from '../../io';
+import { logFolderOf } from '../../paths';
+import { LeftOut } from '../../steps';
 import { podsOfCharts } from './chart-pods';
 import { findGator } from './scanners';
 import type { Written } from './written';
@@ -20,7 +22,7 @@ interface Violation {
 }
 
 /** Has Gatekeeper decide about the examples of all rules, as it would in each environment. */
-export async function checkRules({ stacks }: Written, say: Say): Promise<string> {
+export async function checkRules({ stacks }: Written, say: Status): Promise<string> {
   const decide = await gatekeeper(say);
   const expected = [
     ...Object.entries(refusedObjects).flatMap(([kind, objects]) => objects.map((object) => [object, [kind]] as const)),
@@ -43,7 +45,7 @@ export async function checkRules({ stacks }: Written, say: Say): Promise<string>
 }
 
 /** Has Gatekeeper decide about the pods of all charts, as it would in each environment. */
-export async function checkPods({ stacks }: Written, say: Say): Promise<string> {
+export async function checkPods({ context, stacks }: Written, say: Status): Promise<string> {
   const decide = await gatekeeper(say);
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-charts-'));
   try {
@@ -52,7 +54,7 @@ export async function checkPods({ stacks }: Written, say: Say): Promise<string> 
       const { environment } = admission;
       say(environment.name);
       const own = stacks.filter((stack) => stack.environment.name === environment.name);
-      const pods = await podsOfCharts(own, join(folder, environment.name));
+      const pods = await podsOfCharts(own, join(folder, environment.name), logFolderOf(context.project));
       const refused = decide(admission, pods).filter(({ constraint }) => constraint.spec.enforcementAction === 'deny');
       const texts = refused.map((one) => `${environment.name}: ${one.violatingObject.metadata.name}: ${one.msg}`);
       if (texts.length > 0) throw new UserError(texts.join('\n'));
@@ -69,7 +71,7 @@ function hasRules(stack: SynthesizedStack): boolean {
 }
 
 /** Returns a function that decides about objects with the rules in a stack. */
-async function gatekeeper(say: Say) {
+async function gatekeeper(say: Status) {
   const gator = await findGator(say);
   if ('sentence' in gator) throw new LeftOut(gator.sentence);
   return (rules: SynthesizedStack, objects: readonly Block[]): readonly Violation[] => {

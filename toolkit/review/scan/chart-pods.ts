@@ -1,10 +1,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { LeftOut } from '../../../cli/progress';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Block } from '../../../synth/terraform-json';
-import { logFolder } from '../../ambient';
 import { Terraform } from '../../clients/terraform';
+import { LeftOut } from '../../steps';
 import { needsDownload } from './run-tool';
 
 /**
@@ -13,7 +12,11 @@ import { needsDownload } from './run-tool';
  * @param directory For the configuration of Terraform.
  * @throws LeftOut if the Helm provider or a chart is missing.
  */
-export async function podsOfCharts(stacks: readonly SynthesizedStack[], directory: string): Promise<readonly Block[]> {
+export async function podsOfCharts(
+  stacks: readonly SynthesizedStack[],
+  directory: string,
+  logFolder: string,
+): Promise<readonly Block[]> {
   const releases = stacks.flatMap((stack) =>
     stack.resources('helm_release').map(({ config, written = config }) => {
       const { name, namespace, repository, chart, version, values, set } = written;

@@ -1,11 +1,12 @@
 import { covers } from '../../../checks/guardrails/waivers';
-import { LeftOut, type Say } from '../../../cli/progress';
 import type { Project } from '../../../config/project';
 import type { Waiver } from '../../../config/waiver';
 import { UserError } from '../../../constructs/user-error';
 import { stacksAt } from '../../../synth/base-branch';
-import { loadProject } from '../../../synth/load-project';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import type { Context } from '../../context';
+import type { Status } from '../../io';
+import { LeftOut } from '../../steps';
 import { counted } from '../../text';
 import { imagesOf } from '../list';
 import { runTool } from './run-tool';
@@ -26,14 +27,14 @@ export interface ImageReport {
 }
 
 /** Scans all images, or with `since` those that a change adds. @throws UserError with the findings of all images. */
-export async function scanImages({ stacks, since }: Written, say: Say): Promise<string> {
-  const project = loadProject();
-  const base = since === undefined ? [] : stacksAt(since);
+export async function scanImages({ context, stacks, since }: Written, say: Status): Promise<string> {
+  const { project, io } = context;
+  const base = since === undefined ? [] : stacksAt(project, since, io.info);
   if (since !== undefined && base.length === 0)
     return `${since} has no stacks to compare with, so the nightly scan reports the images`;
   const old = publishedImages(base, project);
   const images = publishedImages(stacks, project).filter((image) => !old.includes(image));
-  const reports = await reportImages(images, project.waivers, say, old);
+  const reports = await reportImages(context, images, project.waivers, say, old);
   if (reports.length === 0) return counted(images.length, since === undefined ? 'image' : 'new image');
   if (reports.every(({ error }) => error instanceof LeftOut)) throw reports[0]!.error;
   const text = reports.flatMap(({ image, lines }) => [image, ...lines.map((line) => `  ${line}`)]);
@@ -59,18 +60,19 @@ export function publishedImages(stacks: readonly SynthesizedStack[], { environme
  * @param old Images before the change. A vulnerability is not reported if another version of the same image had it. @default - none
  */
 export async function reportImages(
+  context: Context,
   images: readonly string[],
   waivers: readonly Waiver[],
-  say: Say,
+  say: Status,
   old: readonly string[] = [],
 ): Promise<readonly ImageReport[]> {
   const reports: ImageReport[] = [];
   for (const image of images) {
     say(image);
     try {
-      let found = (await vulnerabilitiesOf(image)).filter((one) => !isWaived(one, image, waivers));
+      let found = (await vulnerabilitiesOf(context, image)).filter((one) => !isWaived(one, image, waivers));
       for (const before of old.filter((one) => repositoryOf(one) === repositoryOf(image))) {
-        const known = found.length > 0 ? await vulnerabilitiesOf(before).catch(() => []) : [];
+        const known = found.length > 0 ? await vulnerabilitiesOf(context, before).catch(() => []) : [];
         found = found.filter((one) => !known.some(({ VulnerabilityID }) => VulnerabilityID === one.VulnerabilityID));
       }
       const lines = found.map(
@@ -90,7 +92,7 @@ export async function reportImages(
   return reports;
 }
 
-async function vulnerabilitiesOf(image: string): Promise<readonly Vulnerability[]> {
+async function vulnerabilitiesOf(context: Context, image: string): Promise<readonly Vulnerability[]> {
   const options = [
     '--quiet',
     '--severity',
@@ -101,7 +103,7 @@ async function vulnerabilitiesOf(image: string): Promise<readonly Vulnerability[
     '--format',
     'json',
   ];
-  const output = await runTool(await findTrivy(), ['image', ...options, '--', image]);
+  const output = await runTool(context, await findTrivy(), ['image', ...options, '--', image]);
   // Notices on standard error can surround the report.
   const report: { readonly Results?: readonly { readonly Vulnerabilities?: readonly Vulnerability[] }[] } = JSON.parse(
     /^\{$.*^\}$/ms.exec(output)?.[0] ?? output,

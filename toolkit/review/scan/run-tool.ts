@@ -1,9 +1,10 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { LeftOut } from '../../../cli/progress';
 import { UserError } from '../../../constructs/user-error';
-import { logFolder } from '../../ambient';
 import { Child } from '../../clients/process';
+import type { Context } from '../../context';
+import { logFolderOf } from '../../paths';
+import { LeftOut } from '../../steps';
 import type { MissingTool, Tool } from '../../toolchain/tool';
 
 /** Whether a program failed because it could not download something. @param output Of the program. */
@@ -20,14 +21,19 @@ export function needsDownload(output: string): boolean {
  * @throws LeftOut if the scanner is missing, or cannot download what it needs.
  * @throws UserError with the output, if the scanner has findings.
  */
-export async function runTool(tool: Tool | MissingTool, args: readonly string[]): Promise<string> {
+export async function runTool(
+  { project, identity }: Context,
+  tool: Tool | MissingTool,
+  args: readonly string[],
+): Promise<string> {
   if ('sentence' in tool) throw new LeftOut(tool.sentence);
+  const logFolder = logFolderOf(project);
   mkdirSync(logFolder, { recursive: true });
   const lines: string[] = [];
   const code = await new Child({
     name: tool.name,
     command: [...tool.command, ...args],
-    env: { ...process.env, NO_COLOR: '1' },
+    env: { ...identity.variables, NO_COLOR: '1' },
     logFile: join(logFolder, `${tool.name}.log`),
     onLine: (line) => lines.push(line),
   }).exitCode;

@@ -14,13 +14,13 @@ import { dirname, join } from 'node:path';
 import { dump } from 'js-yaml';
 import { settings } from '../../../checks/guardrails/rules/helm-values';
 import { nativeSyntax } from '../../../checks/scans/native-syntax';
-import { LeftOut, type Say } from '../../../cli/progress';
 import { kubernetesVersions } from '../../../config/versions';
 import { UserError } from '../../../constructs/user-error';
 import { argoApplications, customResources } from '../../../synth/custom-resources';
-import { inProject } from '../../../synth/project-root';
-import { logFolder } from '../../ambient';
 import { Terraform } from '../../clients/terraform';
+import type { Status } from '../../io';
+import { logFolderOf, pathIn } from '../../paths';
+import { LeftOut } from '../../steps';
 import { findTerraform } from '../../toolchain/terraform-tool';
 import { checkPods, checkRules } from './admission';
 import { scanImages } from './images';
@@ -32,7 +32,7 @@ interface Scan {
   /** What is true if the scan has no findings. */
   readonly title: string;
   /** @returns what was scanned. */
-  run(written: Written, say: Say): Promise<string>;
+  run(written: Written, say: Status): Promise<string>;
 }
 
 /** Those of a pipeline, by their names on the command line. */
@@ -48,10 +48,10 @@ export const scans = {
   workflows: { title: 'actionlint and zizmor accept every workflow', run: checkWorkflows },
 } satisfies Readonly<Record<string, Scan>>;
 
-async function validateStacks({ stacks }: Written, say: Say): Promise<string> {
+async function validateStacks({ context, stacks }: Written, say: Status): Promise<string> {
   const found = await findTerraform();
   if ('sentence' in found) throw new LeftOut(found.sentence);
-  const terraform = new Terraform({}, logFolder);
+  const terraform = new Terraform({}, logFolderOf(context.project));
   const missing: string[] = [];
   for (const [index, stack] of stacks.entries()) {
     say(`${index} of ${stacks.length} stacks`);
@@ -68,13 +68,13 @@ async function validateStacks({ stacks }: Written, say: Say): Promise<string> {
 
 const serious = ['--quiet', '--severity', 'HIGH,CRITICAL', '--exit-code', '1'] as const;
 
-async function scanConfiguration({ stacks }: Written): Promise<string> {
+async function scanConfiguration({ context, stacks }: Written): Promise<string> {
   const files = stacks.map((stack) => [`${stack.name}/main.tf`, nativeSyntax(stack)]).filter(([, text]) => text);
   await withFiles(Object.fromEntries(files), async (paths, folder) => {
     // Trivy accepts a file that it cannot parse.
-    await runTool(await findTerraform(), ['fmt', '-no-color', ...paths]);
+    await runTool(context, await findTerraform(), ['fmt', '-no-color', ...paths]);
     // The checks that are part of Trivy are pinned with it.
-    await runTool(await findTrivy(), ['config', ...serious, '--skip-check-update', folder]);
+    await runTool(context, await findTrivy(), ['config', ...serious, '--skip-check-update', folder]);
   });
   return `${files.length} stacks with resources of AWS`;
 }
@@ -86,17 +86,17 @@ interface CheckovReport {
   };
 }
 
-async function runCheckov({ stacks }: Written, say: Say): Promise<string> {
+async function runCheckov({ context, stacks }: Written, say: Status): Promise<string> {
   const checkov = await findCheckov(say);
   const files = stacks.map(({ name, json }) => {
     // Checkov's parser of JSON fails on these blocks, which configure no resource.
     const { moved: _moved, import: _import, removed: _removed, ...rest } = json;
     return [`stacks/${name}/cdk.tf.json`, JSON.stringify(rest, null, 2)];
   });
-  const options = ['--config-file', inProject('.checkov.yaml'), '--soft-fail', '--output', 'json'];
+  const options = ['--config-file', pathIn(context.project, '.checkov.yaml'), '--soft-fail', '--output', 'json'];
   let report = '';
   await withFiles(Object.fromEntries(files), async (_, folder) => {
-    report = await runTool(checkov, ['--directory', folder, ...options]);
+    report = await runTool(context, checkov, ['--directory', folder, ...options]);
   });
   const { summary, results }: CheckovReport = JSON.parse(report);
   const failed = (results?.failed_checks ?? []).map((one) => `${one.check_id} ${one.resource} (${one.file_path})`);
@@ -114,7 +114,7 @@ const customResourceSchemas =
 /** The kinds of constraints are our own, and gator checks them. For the load balancer controller, the catalog has an older version. */
 const notInCatalog = ['constraints.gatekeeper.sh/v1beta1', 'elbv2.k8s.aws/v1beta1'];
 
-async function checkCustomResources({ stacks }: Written, say: Say): Promise<string> {
+async function checkCustomResources({ context, stacks }: Written, say: Status): Promise<string> {
   const objects = [
     ...customResources(stacks),
     ...argoApplications(stacks).flatMap(({ resources }) => resources),
@@ -123,13 +123,19 @@ async function checkCustomResources({ stacks }: Written, say: Say): Promise<stri
   const kubeconform = await findKubeconform(say);
   const locations = ['default', customResourceSchemas].flatMap((location) => ['-schema-location', location]);
   await withFiles({ 'objects.yaml': documents.join('---\n') }, (files) =>
-    runTool(kubeconform, ['-strict', '-kubernetes-version', `${kubernetesVersions[0]}.0`, ...locations, ...files]),
+    runTool(context, kubeconform, [
+      '-strict',
+      '-kubernetes-version',
+      `${kubernetesVersions[0]}.0`,
+      ...locations,
+      ...files,
+    ]),
   );
   return `${documents.length} resources`;
 }
 
 /** Scripts of this repository, and those that run in pods. */
-async function checkScripts({ stacks, repository }: Written, say: Say): Promise<string> {
+async function checkScripts({ context, stacks, repository }: Written, say: Status): Promise<string> {
   const tracked = execFileSync('git', ['ls-files'], { cwd: repository, encoding: 'utf8' })
     .split('\n')
     .map((file) => join(repository, file))
@@ -144,22 +150,23 @@ async function checkScripts({ stacks, repository }: Written, say: Say): Promise<
     .map(({ value }) => `#!/bin/sh -e\n# shellcheck disable=SC3028\n${value}`);
   const scripts = Object.fromEntries([...new Set(inPods)].map((text, index) => [`pod-${index + 1}.sh`, text]));
   const shellCheck = await findShellCheck(say);
-  await withFiles(scripts, (files) => runTool(shellCheck, [...tracked, ...files]));
+  await withFiles(scripts, (files) => runTool(context, shellCheck, [...tracked, ...files]));
   return `${tracked.length} scripts, and ${Object.keys(scripts).length} of pods`;
 }
 
-async function checkWorkflows({ repository }: Written, say: Say): Promise<string> {
+async function checkWorkflows({ context, repository }: Written, say: Status): Promise<string> {
   const folder = join(repository, '.github/workflows');
   if (!existsSync(folder)) return 'no workflows of GitHub';
   const actionlint = await findActionlint(say);
   const workflows = readdirSync(folder).map((file) => join(folder, file));
   const shellCheck = await findShellCheck(say);
   await runTool(
+    context,
     actionlint,
     ['command' in shellCheck ? `-shellcheck=${shellCheck.command[0]}` : '', ...workflows].filter(Boolean),
   );
   const zizmor = await findZizmor(say);
-  await runTool(zizmor, ['--offline', '--no-progress', join(repository, '.github')]);
+  await runTool(context, zizmor, ['--offline', '--no-progress', join(repository, '.github')]);
   return `${workflows.length} workflows`;
 }
 

@@ -1,7 +1,9 @@
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import type { Context } from '../../context';
 
 /** What is scanned. */
 export interface Written {
+  readonly context: Context;
   /** Folder that `npm start` has written, and the stacks in it. */
   readonly outdir: string;
   readonly stacks: readonly SynthesizedStack[];

@@ -6,6 +6,7 @@ import { ApplyRecords } from '../../../../toolkit/review/plan/apply-records';
 import { filesDigest, hasOtherInputs } from '../../../../toolkit/review/plan/stack-digest';
 import { synthesizeAll } from '../../../all-stacks';
 import { useAws } from '../../../cli/use-aws';
+import { testContext } from '../../../context';
 import { smallProject } from '../../../small-project';
 import { Folder } from '../check/small-project';
 import { stackNamed } from './plans';
@@ -42,7 +43,9 @@ describe('after a complete apply, a stack', () => {
   };
   let shop: ReturnType<typeof written>;
   const records = () =>
-    new ApplyRecords(environment, [stackNamed('vault', { environment: 'trial', dependencies: ['seal'] })]);
+    new ApplyRecords({ ...testContext(), environment }, [
+      stackNamed('vault', { environment: 'trial', dependencies: ['seal'] }),
+    ]);
   const apply = async (work: () => unknown) =>
     records().applying(shop.stack, await records().inputsOf(shop.stack), async () => work());
   const isLeftOut = async () => (await records().upToDate([shop.stack])).length === 1;
@@ -108,7 +111,7 @@ describe('after a complete apply, a stack', () => {
 test('the digest is the same with charts in another folder', () => {
   const digest = (folder: string, chart: string) => {
     process.env['STRONGROOM_CHARTS'] = folder;
-    return filesDigest(written('platform', { locals: { chart: `${folder}/${chart}` } }).stack);
+    return filesDigest(written('platform', { locals: { chart: `${folder}/${chart}` } }).stack, '.');
   };
   expect(digest('/home/ann/charts', 'vault')).toBe(digest('/srv/charts', 'vault'));
   expect(digest('/srv/charts', 'falco')).not.toBe(digest('/srv/charts', 'vault'));

@@ -1,3 +1,4 @@
+import { terminalText } from '../../../../cli/review/plan-text';
 import type { EnvironmentInput } from '../../../../config/environment';
 import { synthesize } from '../../../../synth/synthesize';
 import { SynthesizedStack } from '../../../../synth/synthesized-stack';
@@ -6,7 +7,6 @@ import type { Plan, ResourceChange } from '../../../../toolkit/clients/terraform
 import { comment } from '../../../../toolkit/review/plan/comment';
 import { review } from '../../../../toolkit/review/plan/review';
 import { synthesizedPlan } from '../../../../toolkit/review/plan/synthesized-plan';
-import { terminalText } from '../../../../toolkit/review/plan/terminal';
 import { hcl } from '../../../checks/access/sample-stacks';
 import { SECRET } from '../../../cli/run-program';
 import { smallProject, trial } from '../../../small-project';

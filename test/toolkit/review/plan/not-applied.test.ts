@@ -5,6 +5,7 @@ import { synthesize } from '../../../../synth/synthesize';
 import { ApplyRecords } from '../../../../toolkit/review/plan/apply-records';
 import { fakeTerraform } from '../../../cli/fake-terraform';
 import { runProgram } from '../../../cli/run-program';
+import { testContext } from '../../../context';
 import { config, Folder, smallProject } from '../check/small-project';
 
 const programs = new Folder();
@@ -48,7 +49,7 @@ beforeAll(async () => {
     cpSync(join(stacks[0]!.directory, '../..'), baseOutput.root, { recursive: true });
     for (const { part } of stacks) aws.put(stateOf(part), state);
     Object.assign(process.env, aws.variables);
-    const records = new ApplyRecords(environments[0]!, stacks);
+    const records = new ApplyRecords({ ...testContext(), environment: environments[0]! }, stacks);
     for (const stack of stacks) await records.record(stack, await records.inputsOf(stack));
   });
   applied = new Map(aws.objects);

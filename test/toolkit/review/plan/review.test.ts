@@ -1,8 +1,8 @@
+import { terminalText } from '../../../../cli/review/plan-text';
 import type { Plan, ResourceChange } from '../../../../toolkit/clients/terraform';
 import { comment } from '../../../../toolkit/review/plan/comment';
 import { type PlannedStack, waitsFor } from '../../../../toolkit/review/plan/planned-stack';
 import { review } from '../../../../toolkit/review/plan/review';
-import { terminalText } from '../../../../toolkit/review/plan/terminal';
 import { hcl } from '../../../checks/access/sample-stacks';
 import { planOf, stackNamed } from './plans';
 

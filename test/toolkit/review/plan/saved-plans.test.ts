@@ -7,6 +7,7 @@ import { fakeTerraform } from '../../../cli/fake-terraform';
 import { SECRET } from '../../../cli/run-program';
 import { useAws } from '../../../cli/use-aws';
 import { restoreAfterEach } from '../../../conditions';
+import { targetOf } from '../../../context';
 import { type AwsAnswers, awsStub } from '../../../servers/aws-stub';
 
 restoreAfterEach();
@@ -31,11 +32,11 @@ afterAll(async () => {
 const object = '/strongroom-dev-plans-333344445555/4f2a1b3c.json';
 const read = (status: number, body: string, digest?: string) => {
   answers = { [`GET ${object}`]: { status, body } };
-  return readPlans(dev, '4f2a1b3c', digest);
+  return readPlans(targetOf(dev), '4f2a1b3c', digest);
 };
 const save = async (file: Uint8Array) => {
   answers = { [`PUT ${object}`]: {} };
-  const digest = await savePlans(dev, '4f2a1b3c', {
+  const digest = await savePlans(targetOf(dev), '4f2a1b3c', {
     files: new Map([['dev-seal', file]]),
     inputs: {},
     leftOut: ['dev-network'],

@@ -8,6 +8,7 @@ import { publishedImages, reportImages } from '../../../../toolkit/review/scan/i
 import { scans } from '../../../../toolkit/review/scan/scans';
 import { runProgram } from '../../../cli/run-program';
 import { restoreAfterEach } from '../../../conditions';
+import { testContext } from '../../../context';
 import { smallProject as projectOf, trial } from '../../../small-project';
 import { Folder, smallProject } from '../check/small-project';
 
@@ -41,7 +42,7 @@ const quiet = () => {};
 
 test('all images are reported, also after one that fails', async () => {
   fakeTrivy({ 'a:1': 'CVE-2024-1', 'b:1': 'broken', 'd:1': 'CVE-2024-2' });
-  expect(await reportImages(['a:1', 'b:1', 'c:1', 'd:1'], [], quiet)).toMatchObject([
+  expect(await reportImages(testContext(), ['a:1', 'b:1', 'c:1', 'd:1'], [], quiet)).toMatchObject([
     { image: 'a:1', lines: ['CVE-2024-1 (HIGH): zlib 1.2, fixed in 1.3'] },
     { image: 'b:1', lines: [expect.stringMatching(/^not scanned: .*manifest unknown/)] },
     { image: 'd:1' },
@@ -60,12 +61,12 @@ test.each([
   fakeTrivy({ '*': 'CVE-2024-1' });
   const waivers = [{ ...waiver, ...change }];
   validateWaivers(waivers, '2026-01-01');
-  expect(await reportImages(['quay.io/acme/proxy:v1'], waivers, quiet)).toHaveLength(count);
+  expect(await reportImages(testContext(), ['quay.io/acme/proxy:v1'], waivers, quiet)).toHaveLength(count);
 });
 
 test('an update is not refused for a vulnerability that the old version has too', async () => {
   fakeTrivy({ 'host:5000/a:2': 'CVE-2024-1 CVE-2024-2', 'host:5000/a:1': 'CVE-2024-1', 'b:1': 'CVE-2024-2' });
-  const [report] = await reportImages(['host:5000/a:2'], [], quiet, ['host:5000/a:1', 'b:1']);
+  const [report] = await reportImages(testContext(), ['host:5000/a:2'], [], quiet, ['host:5000/a:1', 'b:1']);
   expect(report?.lines).toEqual([expect.stringContaining('CVE-2024-2')]);
 });
 
@@ -78,9 +79,9 @@ test('images are scanned at their publishers, not in the mirror of an environmen
 });
 
 test('a project without workflows of GitHub passes their scan', async () => {
-  expect(await scans.workflows.run({ outdir: '', stacks: [], repository: new Folder().root }, quiet)).toBe(
-    'no workflows of GitHub',
-  );
+  expect(
+    await scans.workflows.run({ context: testContext(), outdir: '', stacks: [], repository: new Folder().root }, quiet),
+  ).toBe('no workflows of GitHub');
 });
 
 test('a new vulnerability blocks only the change that adds its image, and opens one issue until it is fixed', async () => {

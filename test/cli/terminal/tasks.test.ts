@@ -2,12 +2,11 @@ import { spawnSync } from 'node:child_process';
 
 test('a command that goes on after its step has ended does not stop the run', () => {
   const program = `
-    const { Steps } = require('./cli/progress');
-    const steps = new Steps();
+    const { terminal } = require('./cli/terminal/terminal');
+    const { runSteps } = require('./toolkit/steps');
     let late;
-    steps
-      .run([steps.step('first', (say) => { say('early'); late = say; }), steps.step('second', () => late('late'))])
-      .then(() => process.exit(steps.failures.length));`;
+    const first = { title: 'first', run: (say) => { say('early'); late = say; } };
+    runSteps(terminal, [first, { title: 'second', run: () => late('late') }]).then(({ failed }) => process.exit(failed.length));`;
   const { status } = spawnSync(process.execPath, ['-r', 'tsx/cjs', '-e', program], {
     env: { ...process.env, LISTR_FORCE_TTY: '1' },
   });

@@ -1,7 +1,17 @@
-import { colour } from '../../../cli/terminal/colour';
-import { paragraph, table } from '../../text';
-import type { Review } from './review';
-import { afterwards, commands, decisions, details, gaps, headline, rows, type Section, where } from './words';
+import type { Review } from '../../toolkit/review/plan/review';
+import {
+  afterwards,
+  commands,
+  decisions,
+  details,
+  gaps,
+  headline,
+  rows,
+  type Section,
+  where,
+} from '../../toolkit/review/plan/words';
+import { paragraph, table } from '../../toolkit/text';
+import { colour } from '../terminal/colour';
 
 /** The review for a terminal: decisions, stacks by environment, changed resources. */
 export function terminalText(review: Review): string {
