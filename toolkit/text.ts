@@ -1,4 +1,5 @@
 import Table from 'cli-table3';
+import wrapAnsi from 'wrap-ansi';
 
 /** Returns a count with its noun, for example `1 finding`, `no findings` or `35 stacks`. */
 export function counted(count: number, noun: string): string {
@@ -49,14 +50,6 @@ const WIDTH = 100;
  * @param indent Of all lines but the first. @default - the width of the label
  */
 export function paragraph(label: string, text: string, indent = label.length): readonly string[] {
-  const lines = text.split('\n').flatMap((given) => {
-    const wrapped: string[] = [];
-    for (const word of given.trim().split(/\s+/)) {
-      const extended = `${wrapped.at(-1)} ${word}`;
-      if (wrapped.length > 0 && indent + extended.length <= WIDTH) wrapped[wrapped.length - 1] = extended;
-      else wrapped.push(word);
-    }
-    return wrapped;
-  });
+  const lines = wrapAnsi(text.replace(/[^\S\n]+/g, ' '), WIDTH - indent).split('\n');
   return lines.map((line, index) => (index === 0 ? label : ' '.repeat(indent)) + line);
 }
