@@ -2,8 +2,8 @@
 import { Script } from 'node:vm';
 import { isExample } from '../../config/placeholders';
 
-const WIDTH = 120;
-const INDENT = '  ';
+export const WIDTH = 120;
+export const INDENT = '  ';
 
 export const exampleMark = '// An example: replace it.';
 
@@ -72,55 +72,6 @@ export function isFreeIdentifier(name: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** Adds the import of `name` from `./<file>` to an index, in alphabetical order. */
-export function withImport(index: string, name: string, file: string): string {
-  const lines = index.split('\n');
-  const before = lines.findLastIndex((line) => {
-    const [, module] = / from ['"](.+)['"];?\r?$/.exec(line) ?? [];
-    return module !== undefined && (!module.startsWith('./') || module < `./${file}`);
-  });
-  lines.splice(before + 1, 0, `import { ${name} } from './${file}';${index.includes('\r\n') ? '\r' : ''}`);
-  return lines.join('\n');
-}
-
-/**
- * Adds an item at the end of a list or an object. Returns undefined if the text does not have exactly one such list.
- *
- * @param start Matches up to and including the opening bracket.
- */
-export function withItem(source: string, start: RegExp, item: string): string | undefined {
-  const [match, another] = source.matchAll(new RegExp(start, `${start.flags}g`));
-  if (!match || another) return undefined;
-  const open = match.index + match[0].length;
-  const ends = endsOf(source, open);
-  if (!ends) return undefined;
-  const { last, close } = ends;
-  const comma = last === open || source[last - 1] === ',' ? '' : ',';
-  const [before, comments, after] = [source.slice(0, last) + comma, source.slice(last, close), source.slice(close)];
-  const [indent] = /^[ \t]*/.exec(source.slice(source.lastIndexOf('\n', open - 1) + 1))!;
-  const newline = source.includes('\r\n') ? '\r\n' : '\n';
-  const onItsLine = `${newline}${indent}${INDENT}${item},${newline}${indent}`;
-  if (source.slice(open, close).includes('\n')) return before + comments.trimEnd() + onItsLine + after;
-  const space = source[close] === '}' ? ' ' : '';
-  const short = `${before}${comments.trimEnd()}${last === open ? space : ' '}${item}${space}`;
-  if (short.length - short.lastIndexOf('\n') + after.split('\n', 1)[0]!.length <= WIDTH + 1) return short + after;
-  const items = `${before.slice(open)}${comments}`.trim();
-  return `${source.slice(0, open)}${items && newline + indent + INDENT + items}${onItsLine}${after}`;
-}
-
-/** Returns where the last item of a list ends, and where its closing bracket is. It skips strings and comments. */
-function endsOf(source: string, open: number): { last: number; close: number } | undefined {
-  const tokens = /\/\/.*|\/\*[\s\S]*?\*\/|(['"`])(?:\\[\s\S]|(?!\1)[^\\])*\1|\S/g;
-  let [depth, last] = [0, open];
-  for (const { 0: token, index } of source.slice(open).matchAll(tokens)) {
-    if (/^\/[/*]/.test(token)) continue;
-    if (/^[[{(]$/.test(token)) depth++;
-    if (/^[\]})]$/.test(token) && depth-- === 0) return { last, close: open + index };
-    last = open + index + token.length;
-  }
-  return undefined;
 }
 
 /** Returns the file of an environment. */

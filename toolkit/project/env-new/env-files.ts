@@ -2,15 +2,15 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EnvironmentInput } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
-import { camelCase, environmentSource, isFreeIdentifier, withImport, withItem } from '../source-text';
+import { constantNamed, usesName, withImport, withItem } from '../source-edits';
+import { camelCase, environmentSource, isFreeIdentifier } from '../source-text';
 
 const indexFile = 'environments/index.ts';
 
 /** @throws UserError if the file or the constant of an environment cannot have this name. */
 export function refuseName(name: string, root: string): void {
   const constant = camelCase(name);
-  const code = indexIn(root).replace(/\/\/.*|\/\*[\s\S]*?\*\/|'.*?'|".*?"/g, '');
-  if (!isFreeIdentifier(constant) || new RegExp(`\\b${constant}\\b`).test(code)) {
+  if (usesName(indexIn(root), constant) || !isFreeIdentifier(constant)) {
     throw new UserError(`name: '${name}' has another meaning in ${indexFile} or in TypeScript. Use another name.`);
   }
   const taken = [`environments/${name}`, `environments/${name}.ts`].find((path) => existsSync(join(root, path)));
@@ -24,7 +24,7 @@ export function refuseName(name: string, root: string): void {
  */
 export function writeEnvironment(input: EnvironmentInput, root: string): readonly string[] {
   const { name } = input;
-  const index = withItem(withImport(indexIn(root), camelCase(name), name), /^const all = \[/m, camelCase(name));
+  const index = withItem(withImport(indexIn(root), camelCase(name), name), constantNamed('all'), camelCase(name));
   if (index === undefined) {
     throw new UserError(
       `${indexFile}: there is no list 'const all = [...]'. Restore it, so that ${name} can be added.`,

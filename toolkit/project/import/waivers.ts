@@ -5,7 +5,7 @@ import { configFile } from '../../../config/library';
 import type { Project } from '../../../config/project';
 import type { Waiver } from '../../../config/waiver';
 import { withChangedDraft } from '../draft';
-import { withImport, withItem } from '../source-text';
+import { argumentOf, fieldOf, hasField, withField, withImport, withItem } from '../source-edits';
 import { waiversName } from './tenant-files';
 
 const DAYS = 90;
@@ -35,10 +35,10 @@ export function configWithWaivers(
 ): string | undefined {
   const name = waiversName(tenant);
   const source = withImport(readFileSync(join(root, configFile), 'utf8'), name, `tenants/${tenant}/waivers`);
-  const hasField = /\bwaivers\s*[:,}]/.test(source.replace(/^\s*(\/\/|\/?\*).*/gm, ''));
-  const edited = hasField
-    ? withItem(source, /\bwaivers: \[/, `...${name}`)
-    : withItem(source, /\bdefineConfig\(\{/, `waivers: [...${name}]`);
+  const config = argumentOf('defineConfig');
+  const edited = hasField(source, config, 'waivers')
+    ? withItem(source, fieldOf(config, 'waivers'), `...${name}`)
+    : withField(source, config, `waivers: [...${name}]`);
   try {
     const draft = edited && withChangedDraft(root, new Map([...own, [configFile, edited]]), (one) => one.waivers);
     return draft && draft.length === waivers.length + count ? edited : undefined;

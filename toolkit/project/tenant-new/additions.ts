@@ -1,6 +1,8 @@
 // What an environment needs for a new tenant: as values, as a change of its file, and as instructions.
+
 import type { Environment } from '../../../config/environment';
-import { exampleMark, keyOf, literalOf, withItem } from '../source-text';
+import { fieldOf, hasField, objectNamed, withField, withItem } from '../source-edits';
+import { exampleMark, keyOf, literalOf } from '../source-text';
 import { type DatabaseKind, databaseKinds } from './tenant-source';
 
 export interface NewTenant {
@@ -58,16 +60,14 @@ export function itemsFor(tenant: NewTenant, environment: Environment): readonly 
 
 /** Returns the file of an environment with the tenant. Returns undefined if a field that must change is not written out there. */
 export function sourceWithTenant(source: string, environment: Environment, tenant: NewTenant): string | undefined {
-  const [, indent] = new RegExp(`^([ \\t]+)name: ['"]${environment.name}['"]`, 'm').exec(source) ?? [];
-  if (indent === undefined) return undefined;
+  const object = objectNamed(environment.name);
   const edited = itemsFor(tenant, environment).reduce((text: string | undefined, [field, item]) => {
     if (text === undefined) return undefined;
-    const [open, empty] = field === 'tenants' ? ['\\[', '[]'] : ['\\{', '{}'];
+    const [add, empty] = field === 'tenants' ? [withItem, '[]'] : [withField, '{}'];
     // A new field would replace what the environment gets from elsewhere.
-    const isAbsent =
-      Object.keys(environment[field]).length === 0 && !new RegExp(`^${indent}${field}\\b`, 'm').test(text);
-    const complete = isAbsent ? withItem(text, /^export const \w+(?:: \w+)? = \{/m, `${field}: ${empty}`) : text;
-    return complete && withItem(complete, new RegExp(`^${indent}${field}: ${open}`, 'm'), item);
+    const isAbsent = Object.keys(environment[field]).length === 0 && !hasField(text, object, field);
+    const complete = isAbsent ? withField(text, object, `${field}: ${empty}`) : text;
+    return complete && add(complete, fieldOf(object, field), item);
   }, source);
   const example = literalOf(exampleHost(tenant.name, environment));
   return edited?.replace(/^.*\},(?=\r?$)/gm, (line) => (line.includes(example) ? `${line} ${exampleMark}` : line));

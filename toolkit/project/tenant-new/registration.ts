@@ -1,4 +1,5 @@
 // Adds the files of a tenant to a project: to its list of tenants, and to environments.
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -7,7 +8,8 @@ import { type Project, readEnvironments } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
 import { withChangedDraft } from '../draft';
 import { refreshGeneratedFiles } from '../generated/generated-files';
-import { keyOf, withImport, withItem } from '../source-text';
+import { constantNamed, usesName, withField, withImport } from '../source-edits';
+import { keyOf } from '../source-text';
 import { writeAll } from '../write-all';
 import { fieldsWithTenant, itemsFor, type NewTenant, sourceWithTenant } from './additions';
 import { classOf } from './tenant-source';
@@ -29,8 +31,8 @@ export function editsFor(tenant: NewTenant, chosen: readonly Environment[], { ro
   const textOf = (path: string) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
   const { name } = tenant;
   const index = textOf(indexFile);
-  const listing = withItem(withImport(index, classOf(name), name), /^export const tenants\b[^=]*= \{/m, entryOf(name));
-  if (listing === undefined || new RegExp(`\\b${classOf(name)}\\b`).test(index)) return [];
+  const listing = withField(withImport(index, classOf(name), name), constantNamed('tenants'), entryOf(name));
+  if (listing === undefined || usesName(index, classOf(name))) return [];
   const environments = chosen.flatMap((one): [string, string][] => {
     const source = sourceWithTenant(textOf(fileOf(one)), one, tenant);
     return source === undefined ? [] : [[fileOf(one), source]];
