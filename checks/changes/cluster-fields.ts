@@ -1,9 +1,10 @@
+import { isOlder } from '../../config/compare-versions';
 import type { Environment } from '../../config/environment';
 import { generalGroupsOf } from '../../config/node-groups';
 import { versionsOf } from '../../config/versions-of';
 import { stackName } from '../../constructs/monitoring/names';
 import { nameOf, platform } from '../../stacks/names';
-import { type FixedField, isOlder, isSetOrRemoved, relocate } from './fixed-field';
+import { type FixedField, isSetOrRemoved, relocate } from './fixed-field';
 
 const minorOf = (version: unknown) => Number(String(version).split('.')[1]);
 
@@ -61,7 +62,7 @@ export const clusterFields: readonly FixedField[] = [
     allows: (before, now) => minorOf(now) - minorOf(before) === 1,
     why: 'An apply can raise it by one minor version, and cannot lower it.',
     steps: ({ cluster: { kubernetesVersion: now } }, before) =>
-      isOlder(now, before)
+      isOlder(String(now), String(before))
         ? [
             'Restore the value.',
             'Or, within 7 days of the upgrade, roll back the nodes, the add-ons and the cluster in EKS first: https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html',
@@ -75,7 +76,7 @@ export const clusterFields: readonly FixedField[] = [
     stack: 'cluster',
     value: (environment) => versionsOf(environment).kubernetes.nodeImage,
     // Another row refuses an older Kubernetes.
-    allows: (before, now) => minorOf(now) !== minorOf(before) || !isOlder(now, before),
+    allows: (before, now) => minorOf(now) !== minorOf(before) || !isOlder(String(now), String(before)),
     why: 'EKS cannot move a node group to an older image.',
     steps: (_, before) => [`Set versions.nodeImage to '${before}', or to a newer release.`],
   },

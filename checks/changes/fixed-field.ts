@@ -26,17 +26,6 @@ export function isSetOrRemoved(before: Facts[string], now: Facts[string]): boole
   return before === null || now === null;
 }
 
-/** Compares the numbers in two versions, such as `2.0.10` or `1.35.8-20260930`. A tag such as `2.0` is not older than `2.0.4`. */
-export function isOlder(version: unknown, than: unknown): boolean {
-  const numbers = (text: unknown) => /^v?(\d+([.-]\d+)*)/.exec(String(text))?.[1]?.split(/[.-]/).map(Number) ?? [];
-  const other = numbers(than);
-  return (
-    (numbers(version)
-      .map((one, at) => one - (other[at] ?? one))
-      .find(Boolean) ?? 0) < 0
-  );
-}
-
 /** Steps of a field that only another environment can change. */
 export const relocate: FixedField['steps'] = ({ name }) => relocationSteps(name);
 

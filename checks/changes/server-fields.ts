@@ -1,6 +1,7 @@
+import { isOlder } from '../../config/compare-versions';
 import { versionsOf } from '../../config/versions-of';
 import { nameOf } from '../../stacks/names';
-import { type FixedField, isOlder, relocate } from './fixed-field';
+import { type FixedField, relocate } from './fixed-field';
 
 /** Changes of the Vault servers that lose data, or that need steps between their stacks. */
 export const serverFields: readonly FixedField[] = [
@@ -8,7 +9,7 @@ export const serverFields: readonly FixedField[] = [
     name: 'versions.images.vault',
     stack: 'vault-server',
     value: (environment) => versionsOf(environment).images.vault.tag,
-    allows: (before, now) => !isOlder(now, before),
+    allows: (before, now) => !isOlder(String(now), String(before)),
     why: 'Each pod that restarts would get the older Vault, which may not read the data.',
     steps: (_, before) => [
       `Set versions.images.vault to '${before}', or to a newer version.`,

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
+import { compareVersions } from '../../config/compare-versions';
 import { findPreviousVault, findVault } from '../../region/tools';
 import { nodeHealth, type RaftNode, rollingRestart } from '../../toolkit/operate/roll/rolling-restart';
 import { openSnapshot } from '../../toolkit/operate/snapshot/archive';
 import type { Tool } from '../../toolkit/toolchain/tool';
-import { compareVersions } from '../../toolkit/version';
 import { type Say, Skip } from '../e2e/results';
 import { type Contents, contentsOf, fillVault, issueCertificate, refuseDifferences } from '../e2e/vault-contents';
 import type { Drill } from './drill';

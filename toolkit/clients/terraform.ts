@@ -1,5 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { compareVersions } from '../../config/compare-versions';
 import { UserError } from '../../constructs/user-error';
 import { withCommittedChecksums, writeLockFile } from '../../synth/provider-checksums';
 import { registries, type TerraformProgram, terraformProgram } from '../../synth/terraform-program';
@@ -204,8 +205,7 @@ export class Terraform {
 /** Version of Terraform, or of OpenTofu in its place. @throws UserError if there is none, or it is too old. */
 export async function terraformVersion(): Promise<string> {
   const { command, product, version } = terraformProgram();
-  const [major = 0, minor = 0] = (version ?? '').split('.').map(Number);
-  if (version && (major > 1 || minor >= 11)) return version;
+  if (version && compareVersions(version, '1.11') >= 0) return version;
   const missing =
     command === 'terraform'
       ? 'Terraform is not on PATH'

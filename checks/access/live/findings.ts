@@ -1,3 +1,4 @@
+import { compareVersions } from '../../../config/compare-versions';
 import { UserError } from '../../../constructs/user-error';
 import type { FindingOf } from '../../../constructs/vault/acl/finding';
 import { groupBy } from '../../../constructs/vault/acl/group-by';
@@ -98,12 +99,11 @@ export function namingFindings({ prefix, contents }: Scope): readonly Finding[] 
 }
 
 /** For each minor version of Vault, the first patch that refuses a wildcard in the value of a template. All versions from 2.1 refuse it. */
-const firstToRefuse: Readonly<Record<string, number>> = { '1.19': 17, '1.20': 11, '1.21': 6, '2.0': 1 };
+const firstToRefuse = ['1.19.17', '1.20.11', '1.21.6', '2.0.1'];
 
 export function refusesWildcards(version: string): boolean {
-  const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
-  const first = firstToRefuse[`${major}.${minor}`];
-  return first === undefined ? major >= 2 : patch >= first;
+  const first = firstToRefuse.find((patch) => version.startsWith(patch.replace(/\d+$/, '')));
+  return compareVersions(version, first ?? '2.1') >= 0;
 }
 
 /** Returns a finding if the value of a template has a wildcard. */

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { readMessage } from 'openpgp';
+import { compareVersions } from '../../../config/compare-versions';
 import { UserError } from '../../../constructs/user-error';
 import { recoveryShareName } from '../../../stacks/names';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
 import { lookUpSelf, revokeAllRootTokens, revokeRootToken } from '../../operate/root/root-token';
 import { poll } from '../../poll';
 import { printable } from '../../text';
-import { compareVersions } from '../../version';
 import type { Holder } from './holder-keys';
 import { type CeremonyRecord, type CeremonyTarget, phaseOf, type ShareRecord } from './record';
 import { type ShareStore, untilStored } from './share-store';

@@ -1,8 +1,8 @@
+import { compareVersions } from '../../../config/compare-versions';
 import { UserError } from '../../../constructs/user-error';
 import { readAutopilot } from '../../clients/autopilot';
 import type { VaultClient } from '../../clients/vault';
 import { poll } from '../../poll';
-import { compareVersions } from '../../version';
 
 /** A node of a Vault cluster: a pod, or a process of the local environment. */
 export interface RaftNode {

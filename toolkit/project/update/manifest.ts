@@ -1,4 +1,5 @@
 // The package.json of a project.
+import { compareVersions } from '../../../config/compare-versions';
 import { UserError } from '../../../constructs/user-error';
 
 type Versions = Readonly<Record<string, string>>;
@@ -76,7 +77,7 @@ export function followingVersions(own: Manifest, before: Manifest, now: Manifest
     if (current === undefined) return peers.includes(name);
     if (current === version) return false;
     const lowest = /^[~^]?(\d[\d.]*)$/.exec(current)?.[1];
-    const isOlder = lowest !== undefined && lowest.localeCompare(version, 'en', { numeric: true }) < 0;
+    const isOlder = lowest !== undefined && compareVersions(lowest, version) < 0;
     return current === versionIn(before, name) || (isOlder && [...peers, 'cdktf-cli'].includes(name));
   };
   return Object.fromEntries(Object.entries(tested(now, [...peers, ...tools])).filter(follows));

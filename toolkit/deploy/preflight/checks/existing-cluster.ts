@@ -1,6 +1,7 @@
 import { DescribeAccessEntryCommand, EKSClient, ListAssociatedAccessPoliciesCommand } from '@aws-sdk/client-eks';
 import { GetOpenIDConnectProviderCommand, IAMClient } from '@aws-sdk/client-iam';
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
+import { compareVersions } from '../../../../config/compare-versions';
 import type { Environment } from '../../../../config/environment';
 import { byZone } from '../../../../config/subnets';
 import { kubernetesVersions } from '../../../../config/versions';
@@ -11,7 +12,6 @@ import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import { findCluster } from '../../../clients/kubectl';
 import type { Check } from '../../../operate/doctor/check';
-import { compareVersions } from '../../../version';
 
 /** The first version of Kubernetes with validating admission policies. */
 const OLDEST = '1.30';

@@ -1,4 +1,5 @@
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
+import { compareVersions } from '../../../../config/compare-versions';
 import type { Environment } from '../../../../config/environment';
 import { hasCluster } from '../../../../config/parts';
 import { identityOf, named } from '../../../../constructs/terraform/identity';
@@ -12,7 +13,6 @@ import type { Check } from '../../../operate/doctor/check';
 import { vault as unsealed } from '../../../operate/doctor/checks/vault';
 import { storedState } from '../../../terraform/state-store';
 import { counted } from '../../../text';
-import { compareVersions } from '../../../version';
 
 /** The oldest version of Vault that Strongroom is tested with. */
 const OLDEST = '1.21.0';

@@ -1,10 +1,10 @@
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
+import { compareVersions } from '../../../../config/compare-versions';
 import { versionsOf } from '../../../../config/versions-of';
 import { UserError } from '../../../../constructs/user-error';
 import { readAutopilot } from '../../../clients/autopilot';
 import { connect, reach } from '../../../clients/vault-connection';
 import { counted } from '../../../text';
-import { compareVersions } from '../../../version';
 import { restoreRelease } from '../../release-drift';
 import type { Check } from '../check';
 
