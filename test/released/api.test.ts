@@ -5,7 +5,7 @@ import { breaks } from '../../scripts/api/breaks';
 import { parseEntries } from '../../scripts/api/entry';
 import { reportFile, reportOf } from '../../scripts/api/report';
 import { Surface } from '../../scripts/api/surface';
-import { readList } from './lists';
+import { commitsWith, readList } from './lists';
 
 let surface: Surface | undefined;
 beforeAll(() => {
@@ -20,11 +20,16 @@ test('the API report is up to date: npm run api writes it', () => {
   expect(reportOf(surface!)).toBe(readFileSync(reportFile, 'utf8'));
 });
 
-test('every import, prop, signature, command, option and JSON field of 5693f84 still works', () => {
-  const released = parseEntries(readList('5693f84/api.txt'));
-  const exported = released.flatMap(({ children }) => children.map(({ name }) => name.split(' ')[1]));
-  expect(released.filter(({ name }) => name.startsWith('import strongroom/constructs/'))).toHaveLength(219);
-  // A type that has become public since then is written out, as it is in the list.
-  const current = surface!.entries(commandLine(), (name) => exported.includes(name));
-  expect(breaks(released, current)).toEqual([]);
-});
+test.each(commitsWith('api.txt'))(
+  'every import, prop, signature, command, option and JSON field of %s still works',
+  (commit) => {
+    const released = parseEntries(readList(`${commit}/api.txt`));
+    const exported = released.flatMap(({ children }) => children.map(({ name }) => name.split(' ')[1]));
+    expect(
+      released.filter(({ name }) => name.startsWith('import strongroom/constructs/')).length,
+    ).toBeGreaterThanOrEqual(219);
+    // A type that has become public since then is written out, as it is in the list.
+    const current = surface!.entries(commandLine(), (name) => exported.includes(name));
+    expect(breaks(released, current)).toEqual([]);
+  },
+);

@@ -3,17 +3,19 @@ import { parseEntries } from '../../scripts/api/entry';
 import { blocks } from '../../synth/terraform-json';
 import { synthesizeAll } from '../all-stacks';
 import { addressesOf, manifestObjects, statesOf, workflowsOf } from './deployed';
-import { readList } from './lists';
+import { commitsWith, readList } from './lists';
+
+const releases = commitsWith('states.txt');
 
 /** Lines of a list that are gone. A clone can have more. */
-const lost = (list: string, now: readonly string[]) =>
-  readList(`5693f84/${list}.txt`)
+const lost = (commit: string, list: string, now: readonly string[]) =>
+  readList(`${commit}/${list}.txt`)
     .trim()
     .split('\n')
     .filter((line) => !now.includes(line));
 
-test('every stack of 5693f84 has its name, its bucket and its state key', () => {
-  expect(lost('states', statesOf(synthesizeAll().stacks))).toEqual([]);
+test.each(releases)('every stack of %s has its name, its bucket and its state key', (commit) => {
+  expect(lost(commit, 'states', statesOf(synthesizeAll().stacks))).toEqual([]);
 });
 
 /** Addresses of a commit that no resource has or moves from, with their stacks. */
@@ -33,10 +35,10 @@ function lostAddresses(commit: string): readonly string[] {
   return before.filter((address) => !now.has(address));
 }
 
-test('every resource of 5693f84 has its Terraform address, or moves from it', () => {
+test.each(releases)('every resource of %s has its Terraform address, or moves from it', (commit) => {
   // Nothing calls this service, and newer regions do not have it.
   const retired = / aws_vpc_endpoint\.endpoints_ec2messages_/;
-  expect(lostAddresses('5693f84').filter((address) => !retired.test(address))).toEqual([]);
+  expect(lostAddresses(commit).filter((address) => !retired.test(address))).toEqual([]);
 });
 
 /** What an apply deletes from a state of 6bff1e3. None of it holds data, and no other resource has its name. */
@@ -58,10 +60,10 @@ test('every resource of 6bff1e3 arrives too, or is deleted for a known reason', 
   expect(Object.entries(deleted).filter(([, known]) => !gone.some((address) => known.test(address)))).toEqual([]);
 });
 
-test('every workflow of 5693f84 has its file and its name', () => {
-  expect(lost('workflows', workflowsOf(libraryRoot))).toEqual([]);
+test.each(releases)('every workflow of %s has its file and its name', (commit) => {
+  expect(lost(commit, 'workflows', workflowsOf(libraryRoot))).toEqual([]);
 });
 
-test('every object that Argo CD applies from manifests/ of 5693f84 is in the same file', () => {
-  expect(lost('manifests', manifestObjects(libraryRoot))).toEqual([]);
+test.each(releases)('every object that Argo CD applies from manifests/ of %s is in the same file', (commit) => {
+  expect(lost(commit, 'manifests', manifestObjects(libraryRoot))).toEqual([]);
 });

@@ -30,6 +30,7 @@ export const commands: readonly string[] = [
   'list objects dr',
   'list images local',
   'list charts local',
+  'list connections local',
   'acl can --policy $FILES/good.hcl --path a/b --op read --json',
   'acl can --policy $FILES/good.hcl --path a/b --op update --json',
   'acl can --policy $FILES/missing.hcl --path a/b --op read',

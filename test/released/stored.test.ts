@@ -1,21 +1,27 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { readMessage } from 'openpgp';
-import { holdCeremony } from '../../toolkit/deploy/init/ceremony';
-import { phaseOf, RecordFile } from '../../toolkit/deploy/init/record';
-import { ShareStore } from '../../toolkit/deploy/init/share-store';
-import { readStatus } from '../../toolkit/operate/secrets/secrets';
-import { SnapshotStore } from '../../toolkit/operate/snapshot/store';
-import { runProgram } from '../cli/run-program';
-import { metadata, vaultStub } from '../cli/vault-stub';
-import { restoreAfterEach } from '../conditions';
-import { example } from '../example/project';
-import { snapshotStoreStub } from '../servers/aws-stub';
-import { awsVariables, useAws } from '../servers/moto';
 import { FakeVault } from '../toolkit/deploy/init/fake-vault';
-import { listPath, readList } from './lists';
+import { Folder } from '../cli/check/small-project';
+import { RecordFile, phaseOf } from '../../toolkit/deploy/init/record';
+import { ShareStore } from '../../toolkit/deploy/init/share-store';
+import { SnapshotStore } from '../../toolkit/operate/snapshot/store';
+import { appliedStack } from './applied-stack';
+import { awsVariables, useAws } from '../servers/moto';
+import { commitsWith, listPath, readList } from './lists';
+import { example } from '../example/project';
+import { gunzipSync } from 'node:zlib';
+import { holdCeremony } from '../../toolkit/deploy/init/ceremony';
+import { join } from 'node:path';
+import { metadata, vaultStub } from '../cli/vault-stub';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { readMessage } from 'openpgp';
+import { readRecord } from '../../synth/record';
+import { readStatus } from '../../toolkit/operate/secrets/secrets';
+import { refusalsSince } from '../../checks/changes/refusals';
+import { restoreAfterEach } from '../conditions';
+import { runProgram } from '../cli/run-program';
 import { secretsManagerStub } from './secrets-manager-stub';
+import { snapshotStoreStub } from '../servers/aws-stub';
+import { synthesizeAll } from '../all-stacks';
+import { tmpdir } from 'node:os';
 
 restoreAfterEach();
 
@@ -26,7 +32,7 @@ async function started<Stub extends (typeof stubs)[number]>(stub: Promise<Stub>)
   return stub;
 }
 
-describe.each(['6bff1e3', '5693f84'])('what commit %s has stored', (commit) => {
+describe.each(commitsWith('stored.json'))('what commit %s has stored', (commit) => {
   const { snapshots, shares, records, secrets } = JSON.parse(readList(`${commit}/stored.json`));
 
   /** A Vault that the commit has initialized, with its record. */
@@ -89,5 +95,26 @@ describe.each(['6bff1e3', '5693f84'])('what commit %s has stored', (commit) => {
       const { vault } = await started(vaultStub(() => metadata(labels, 1)));
       expect(await readStatus(vault, { path: 'kv/a', mount: 'kv', name: 'a', stack: 'local' })).toMatchObject(read);
     }
+  });
+});
+
+describe.each(commitsWith('addresses.json.gz'))('the records of commit %s', (commit) => {
+  test('addresses.json is read completely, refuses no part of the update, and still protects a stack', () => {
+    const text = String(gunzipSync(readFileSync(listPath(`${commit}/addresses.json.gz`))));
+    const record = readRecord(new Folder().write({ 'addresses.json': text }).root);
+    const { fields, environments } = JSON.parse(text);
+    expect(record).toMatchObject({ fields, environments });
+    const { stacks } = synthesizeAll();
+    expect(refusalsSince(record, example.environments, stacks)).toEqual([]);
+    const fewer = stacks.filter(({ name }) => name !== 'prod-tenant-kgc');
+    expect(refusalsSince(record, example.environments, fewer)).toMatchObject([{ at: 'prod-tenant-kgc' }]);
+  });
+
+  test('the record of an apply shows that its stack is up to date', async () => {
+    const { stack, records, put } = await started(appliedStack());
+    expect(await records.upToDate([stack])).toEqual([]);
+    const { applies } = JSON.parse(readList(`${commit}/stored.json`));
+    for (const [path, body] of Object.entries<string>(applies)) put(path, body);
+    expect(await records.upToDate([stack])).toEqual([stack.name]);
   });
 });

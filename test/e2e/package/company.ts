@@ -29,9 +29,7 @@ export function startFromTarball(results: Results, project: Folder, tarball: str
       return checkImports(join(project.path, 'node_modules/strongroom'));
     }),
     results.check("strongroom new with a company's values leaves no example value", async () => {
-      const options = Object.entries({ ...acme, holders: await holdersWithKeys(project) });
-      const output = await project.run(`npx strongroom new ${options.map((one) => `--${one.join(' ')}`).join(' ')}`);
-      assert.doesNotMatch(output, /example/);
+      assert.doesNotMatch(await project.run(await newCommand(project)), /example/);
       return undefined;
     }),
     results.check('without the tarball, npm install takes Strongroom from vendor/', async () => {
@@ -52,6 +50,12 @@ export function startFromTarball(results: Results, project: Folder, tarball: str
       return undefined;
     }),
   ];
+}
+
+/** Returns `strongroom new` with the company's values, and writes the keys that it needs. */
+export async function newCommand(project: Folder): Promise<string> {
+  const options = Object.entries({ ...acme, holders: await holdersWithKeys(project) });
+  return `npx strongroom new ${options.map((option) => `--${option.join(' ')}`).join(' ')}`;
 }
 
 /** Writes the public key of each holder into the project, and returns the value of `--holders`. */

@@ -10,6 +10,7 @@ import { startFromGit } from './cdktf-template';
 import { commit, startFromTarball, vendoredIn, workInClone } from './company';
 import { Folder } from './folder';
 import { followGuides } from './guides';
+import { updateReleasedProjects } from './released-projects';
 
 /**
  * Uses the package as a team does, in folders outside the clone. It needs npm's registry, or its cache.
@@ -37,6 +38,7 @@ export async function checkPackage(
     ),
     ...startFromTarball(results, project, join(root, `strongroom-${libraryVersion}.tgz`)),
     ...workInClone(results, clone, project),
+    ...updateReleasedProjects(results, clone, project),
   ]);
   const fromGit = inOrder('from a Git URL', [
     results.check('a repository has the files of this checkout', () => commitCheckout(source)),
