@@ -1,7 +1,7 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import ts from 'typescript';
+import { publicConstructFiles } from '../public-constructs';
 import { commandEntries } from './commands';
 import { byName, type Entry } from './entry';
 import { Shapes } from './shapes';
@@ -17,7 +17,7 @@ const jsonPrinters: Readonly<Record<string, string>> = {
   snapshot: 'toolkit/operate/snapshot/snapshot.ts',
 };
 
-/** Files of each import path beside `strongroom/constructs/*`. */
+/** Files of each import path. */
 type Imports = Readonly<Record<string, readonly string[]>>;
 
 /** Everything public of a checkout: imports with their types, commands, and the fields of their JSON. */
@@ -25,14 +25,13 @@ export class Surface {
   private readonly program: ts.Program;
   private readonly imports: Imports;
 
-  constructor(
-    private readonly root: string,
-    main: Imports = { strongroom: ['index.ts'], 'strongroom/testing': ['testing.ts'] },
-  ) {
-    const constructs = readdirSync(join(root, 'constructs'), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts') && !file.includes('internal/'))
-      .map((file) => [`strongroom/constructs/${file.slice(0, -3)}`, [`constructs/${file}`]]);
-    this.imports = { ...main, ...Object.fromEntries(constructs) };
+  constructor(private readonly root: string) {
+    const constructs = publicConstructFiles(root).map((file) => [`strongroom/${file.slice(0, -3)}`, [file]]);
+    this.imports = {
+      strongroom: ['index.ts'],
+      'strongroom/testing': ['testing.ts'],
+      ...Object.fromEntries(constructs),
+    };
     const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
     const { options } = ts.convertCompilerOptionsFromJson(config.compilerOptions, root);
     const files = [...Object.values(this.imports).flat(), ...Object.values(jsonPrinters)];

@@ -1,5 +1,6 @@
 import type ts from 'typescript';
-import { docstringOf, filesIn, pathOf, type Source } from './source';
+import { publicConstructFiles } from '../public-constructs';
+import { docstringOf, pathOf, root, type Source } from './source';
 
 /** The constructs of the platform that are useful alone. The other classes in constructs/ are plumbing of Strongroom's stacks. */
 const platform = [
@@ -16,7 +17,7 @@ export const valuesOf = (source: Source, file: string): readonly ts.Symbol[] =>
   source.exportsOf(file).filter((symbol) => symbol.valueDeclaration);
 
 export function platformConstructs(source: Source): readonly ts.Symbol[] {
-  const all = filesIn('constructs').flatMap((file) => valuesOf(source, file));
+  const all = publicConstructFiles(root).flatMap((file) => valuesOf(source, file));
   return platform.map((name) => {
     const found = all.find((symbol) => symbol.name === name);
     if (!found)

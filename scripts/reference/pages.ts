@@ -1,9 +1,10 @@
+import { publicConstructFiles } from '../public-constructs';
 import { commandsPage } from './commands';
 import { configurationPage } from './configuration';
 import { constructsPage, platformPage, testingPage } from './constructs';
-import { filesIn, loadSource, type Source } from './source';
+import { loadSource, root, type Source } from './source';
 
-export const loadLibrary = (): Source => loadSource(['index.ts', 'testing.ts', ...filesIn('constructs')]);
+export const loadLibrary = (): Source => loadSource(['index.ts', 'testing.ts', ...publicConstructFiles(root)]);
 
 /** Returns the pages of the reference, by their paths in the repository. */
 export function referencePages(source: Source = loadLibrary()): Readonly<Record<string, string>> {

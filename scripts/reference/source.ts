@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import ts from 'typescript';
 
@@ -13,13 +12,6 @@ export interface Source {
   /** Returns what a file exports, with each re-export resolved. */
   exportsOf(path: string): readonly ts.Symbol[];
 }
-
-/** Returns the paths of all TypeScript files below a folder, from the root of the repository. */
-export const filesIn = (folder: string): readonly string[] =>
-  readdirSync(join(root, folder), { encoding: 'utf8', recursive: true })
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => `${folder}/${file}`)
-    .sort();
 
 export const pathOf = (node: ts.Node): string => relative(root, node.getSourceFile().fileName);
 
