@@ -113,9 +113,9 @@ export const charts = {
   vaultSecretsOperator: {
     repository: 'https://helm.releases.hashicorp.com',
     name: 'vault-secrets-operator',
-    version: '1.4.1',
+    version: '1.5.0',
     images: {
-      'controller.manager.image': { repository: 'docker.io/hashicorp/vault-secrets-operator', tag: '1.4.1' },
+      'controller.manager.image': { repository: 'docker.io/hashicorp/vault-secrets-operator', tag: '1.5.0' },
       'controller.kubeRbacProxy.image': { repository: 'quay.io/brancz/kube-rbac-proxy', tag: 'v0.22.1' },
     },
   },
@@ -134,7 +134,7 @@ export const charts = {
     name: 'argo-cd',
     version: '10.1.1',
     images: {
-      'global.image': { repository: 'quay.io/argoproj/argocd', tag: 'v3.4.4' },
+      'global.image': { repository: 'quay.io/argoproj/argocd', tag: 'v3.4.19' },
       'redis.image': { repository: 'public.ecr.aws/docker/library/redis', tag: '8.2.9-alpine' },
     },
   },

@@ -14,7 +14,7 @@ export const versionOverrides = z.strictObject({
     )
     .optional(),
   /**
-   * Tags of images: `{ vault: '2.0.5', 'docker.io/grafana/grafana': '13.2.1' }`. A key is `vault`, `awsCli`, `veleroPlugin`, `node`, `kubectl`, or
+   * Tags of images: `{ vault: '2.2.2', 'docker.io/grafana/grafana': '13.2.1' }`. A key is `vault`, `awsCli`, `veleroPlugin`, `node`, `kubectl`, or
    * the repository of an image of the platform, as `strongroom list images` prints it.
    *
    * @default - the tested ones

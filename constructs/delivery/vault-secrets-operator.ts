@@ -51,7 +51,7 @@ const schema = z.strictObject({ chart: locatedChart } satisfies PropSchemas<Vaul
  *
  * @see https://developer.hashicorp.com/vault/docs/deploy/kubernetes/vso
  * @example
- * const chart = { repository: 'https://helm.releases.hashicorp.com', chart: 'vault-secrets-operator', version: '1.4.1' };
+ * const chart = { repository: 'https://helm.releases.hashicorp.com', chart: 'vault-secrets-operator', version: '1.5.0' };
  * new VaultSecretsOperator(scope, 'operator', { chart });
  */
 export class VaultSecretsOperator extends Construct {

@@ -36,3 +36,11 @@ test('a warning comes 90 days before AWS upgrades the cluster by itself', () => 
   expect(warning(-5)).toBeDefined();
   expect(supportWarning('1.36', new Date(end))).toBeUndefined();
 });
+
+test.each([
+  ['Argo CD', '3.4.10', charts.argoCd.images['global.image'].tag],
+  ['the Vault Secrets Operator', '1.5.0', charts.vaultSecretsOperator.images['controller.manager.image'].tag],
+  ['the chart of the Vault Secrets Operator', '1.5.0', charts.vaultSecretsOperator.version],
+])('%s has the security fixes of %s', (_, fixed, pinned) => {
+  expect(pinned.replace(/^v/, '').localeCompare(fixed, 'en', { numeric: true })).toBeGreaterThanOrEqual(0);
+});
