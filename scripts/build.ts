@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Bundle, libraryFolders, libraryRoot } from '../config/library';
-import { buildBundle, bundles } from './bundles';
+import { type Bundle, bundle, bundles } from '../config/bundles';
+import { libraryFolders, libraryRoot } from '../config/library';
 
 const dist = join(libraryRoot, 'dist');
 rmSync(dist, { recursive: true, force: true });
@@ -19,4 +19,4 @@ for (const folder of libraryFolders)
   cpSync(join(libraryRoot, folder), join(dist, folder), { recursive: true, filter: isRead });
 
 mkdirSync(join(dist, 'bundles'));
-for (const name of Object.keys(bundles) as Bundle[]) writeFileSync(join(dist, 'bundles', name), buildBundle(name));
+for (const name of Object.keys(bundles) as Bundle[]) writeFileSync(join(dist, 'bundles', name), bundle(name));

@@ -1,7 +1,7 @@
 import { PkiSecretBackendRole } from '@cdktf/provider-vault/lib/pki-secret-backend-role';
 import { Lazy, Token } from 'cdktf';
 import type { IConstruct } from 'constructs';
-import { bundle } from '../config/library';
+import { bundle } from '../config/bundles';
 import { type Declared, fingerprint } from '../constructs/compliance/declared';
 import { escaped, unescaped } from '../constructs/terraform/templates';
 import { KvSecret } from '../constructs/vault/engines/kv-secret';

@@ -1,6 +1,6 @@
 import { TerraformStack } from 'cdktf';
 import type { IConstruct } from 'constructs';
-import { bundle } from '../config/library';
+import { bundle } from '../config/bundles';
 import type { RotatedSecret } from '../constructs/compliance/declared';
 import { rotationJobName } from '../constructs/compliance/rotation-job';
 import { KubernetesLogin } from '../constructs/vault/auth/kubernetes-login';

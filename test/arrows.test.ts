@@ -15,6 +15,8 @@ const ofProject = [
   'examples/tenant',
   'strongroom.config',
   'test/template',
+  'scripts/build',
+  'bench/synth',
 ];
 const withOwnRules = ['constructs/vault/acl', 'checks/compliance'];
 const between = (folders: (index: number) => readonly string[]): readonly Import[] =>
@@ -54,7 +56,8 @@ const allowed: readonly Import[] = [
 /** Runs Biome on files with the configuration of this repository. @returns rule, file and line of each finding. */
 function findingsIn(command: 'lint' | 'check', files: Readonly<Record<string, string>>): readonly string[] {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'arrows-')));
-  for (const file of ['biome.json', 'scripts/one-resource.grit']) cpSync(join(root, file), join(folder, file));
+  for (const file of ['biome.json', 'scripts/one-resource.grit', 'scripts/no-require.grit'])
+    cpSync(join(root, file), join(folder, file));
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
@@ -66,16 +69,26 @@ function findingsIn(command: 'lint' | 'check', files: Readonly<Record<string, st
   return [...new Set(found.map(([, rule, file, line]) => `${rule} ${file!.replace(`${folder}/`, '')}:${line}`))].sort();
 }
 
-test('the linter refuses only imports that break the dependency rules between folders', () => {
-  const files: Record<string, string> = {};
-  const byPlace = new Map<string, Import>();
-  for (const [file, source] of [...refused, ...allowed]) {
-    const before = files[file] ?? '';
-    byPlace.set(`noRestrictedImports ${file}:${before.split('\n').length}`, [file, source]);
-    files[file] = `${before}export * from '${source}';\n`;
-  }
-  const found = findingsIn('lint', files).flatMap((place) => byPlace.get(place)?.join(' imports ') ?? []);
-  expect(found.sort()).toEqual(refused.map((one) => one.join(' imports ')).sort());
+test.each(["export * from 'SOURCE'", "import('SOURCE')"])(
+  'the linter refuses %s only if it breaks the dependency rules between folders',
+  (statement) => {
+    const files: Record<string, string> = {};
+    const byPlace = new Map<string, Import>();
+    for (const [file, source] of [...refused, ...allowed]) {
+      const before = files[file] ?? '';
+      byPlace.set(`noRestrictedImports ${file}:${before.split('\n').length}`, [file, source]);
+      files[file] = `${before}${statement.replace('SOURCE', source)};\n`;
+    }
+    const found = findingsIn('lint', files).flatMap((place) => byPlace.get(place)?.join(' imports ') ?? []);
+    expect(found.sort()).toEqual(refused.map((one) => one.join(' imports ')).sort());
+  },
+);
+
+test('the library can require only other packages, because those rules do not see require', () => {
+  const text = "require('../scripts/build');\nrequire('strongroom');\nrequire('esbuild');\n";
+  const library = ['index.ts', ...libraryFolders.map((folder) => `${folder}/planted.ts`)];
+  const files = Object.fromEntries([...library, 'test/planted.ts'].map((file) => [file, text]));
+  expect(findingsIn('lint', files)).toEqual(library.flatMap((file) => [`plugin ${file}:1`, `plugin ${file}:2`]).sort());
 });
 
 test('the linter refuses a circle of types in every folder', () => {

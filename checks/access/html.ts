@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { bundle } from '../../config/library';
+import { bundle } from '../../config/bundles';
 import type { PageData } from './page/facts';
 import { packed } from './page/packed';
 

@@ -33,7 +33,7 @@ function importsOf(file: string): readonly string[] {
 }
 
 /** The package has the bundles that this module builds. */
-const onlyInClone = '../scripts/bundles';
+const onlyInClone = 'esbuild';
 
 /** Checks that a program compiles where `exports` decides about imports, and returns what editors show for a name in it. */
 export function documentationIn(folder: string, program: string): (name: string) => string {

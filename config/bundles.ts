@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type BuildOptions, buildSync } from 'esbuild';
+import type { BuildOptions } from 'esbuild';
+import { libraryRoot, runsFromSource } from './library';
 
 const page = { minify: true, jsx: 'automatic', jsxImportSource: 'preact' } as const;
 
+/** Programs that run outside this process: in a pod, or in a browser. */
 export const bundles = {
   // Not minified, because plans show it.
   'compliance-job.js': { entryPoints: ['checks/compliance/job.ts'], platform: 'node' },
@@ -15,9 +18,13 @@ export type Bundle = keyof typeof bundles;
 
 const built = new Map<Bundle, string>();
 
-export function buildBundle(name: Bundle): string {
+/** Returns the text of a bundle. The package has them built. A clone builds them when they are needed. */
+export function bundle(name: Bundle): string {
+  if (!runsFromSource) return readFileSync(join(libraryRoot, 'dist/bundles', name), 'utf8');
+  // The package does not depend on it.
+  const { buildSync }: typeof import('esbuild') = require('esbuild');
   const shared = {
-    absWorkingDir: join(__dirname, '..'),
+    absWorkingDir: libraryRoot,
     bundle: true,
     write: false,
     target: 'es2022',
