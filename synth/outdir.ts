@@ -5,7 +5,6 @@ import { inProject } from './load-project';
 import { lockFileName } from './lock-file';
 import { writeLockFile } from './provider-checksums';
 import { terraformProgram } from './terraform-program';
-import { forgetUndeployed } from './undeployed';
 
 /** Contents by relative path. */
 type Files = ReadonlyMap<string, Buffer>;
@@ -35,7 +34,6 @@ export function writeOutput(outdir: string, files: Files, complete: boolean): vo
     const { code } = error as NodeJS.ErrnoException;
     throw new UserError(`Cannot write to '${outdir}' (${code}). Set CDKTF_OUTDIR to a folder of yours, or unset it.`);
   }
-  forgetUndeployed(inProject());
   const written = new Set([...files.keys()].map((path) => path.split(sep)[1]));
   for (const name of readdirSync(stacks)) {
     if (written.has(name)) rmSync(join(stacks, name, 'assets'), { recursive: true, force: true });

@@ -53,7 +53,15 @@ export function isRecord(text: string): boolean {
 export function readRecord(root: string): ProjectRecord {
   const file = join(root, recordFile);
   const present = existsSync(file) ? readFileSync(file, 'utf8') : '';
-  const text = isRecord(present) ? present : lastCommitted(root);
+  return isRecord(present) ? parseRecord(present) : committedRecord(root);
+}
+
+/** Reads the record that other checkouts get. It is empty outside a Git repository. @throws UserError if it is damaged. */
+export function committedRecord(root: string): ProjectRecord {
+  return parseRecord(lastCommitted(root));
+}
+
+function parseRecord(text: string): ProjectRecord {
   if (!isRecord(text)) return { fields: {}, environments: {} };
   try {
     const { version, ...record } = schema.parse(JSON.parse(text));

@@ -1,20 +1,8 @@
+// The mark `undeployable` in the record lasts only while no checkout can deploy the environment. No checkout can tell what another has deployed.
 import type { Environment } from '../../config/environment';
 import { isExample, placeholdersIn } from '../../config/placeholders';
 import type { Project } from '../../config/project';
 import type { Facts, ProjectRecord } from '../../synth/record';
-import { undeployedIn } from '../../synth/undeployed';
-import type { Refusal } from './refusal';
-
-/** Leaves out the refusals in what `new`, `env new` and `tenant new` have written, while nobody can have deployed it. */
-export function exceptUndeployed(root: string, refusals: readonly Refusal[]): readonly Refusal[] {
-  const undeployed = refusals.length > 0 ? undeployedIn(root) : [];
-  return refusals.filter(
-    ({ environment, at }) =>
-      !undeployed.some(
-        ([name, part]) => name === environment && (!part || at === `${name}-${part}` || at.startsWith(`${part}/`)),
-      ),
-  );
-}
 
 /**
  * Whether the recorded fields of an environment prove that it was never deployed. Other examples than the account prove nothing by

@@ -1,15 +1,17 @@
+import { type Context } from '../context';
+import { type Io } from '../io';
+import { type Project } from '../../config/project';
+import { type ProjectRecord, readRecord, recordFile } from '../../synth/record';
+import { type SynthesizedStack } from '../../synth/synthesized-stack';
+import { UserError } from '../../constructs/user-error';
+import { addressRecord, recordText } from '../project/generated/address-record';
+import { committedRecord } from '../synth/record';
 import { recordOf } from '../../checks/changes/record';
 import { refusalLines } from '../../checks/changes/refusal';
 import { refusalsSince } from '../../checks/changes/refusals';
-import { stillUndeployable } from '../../checks/changes/undeployed';
-import type { Project } from '../../config/project';
-import { UserError } from '../../constructs/user-error';
-import { type ProjectRecord, readRecord, recordFile } from '../../synth/record';
-import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import type { Context } from '../context';
-import type { Io } from '../io';
-import { addressRecord, recordText } from '../project/generated/address-record';
 import { staleFiles, writeFiles } from '../project/generated/stale-files';
+import { stillUndeployable } from '../../checks/changes/undeployed';
+import { wasUndeployable } from '../checks/changes/undeployed';
 
 /**
  * Compares stacks with the record of their project. Commands call it before they write stacks that are applied. It records a new
@@ -45,9 +47,14 @@ function recordDeployable(
 ): ProjectRecord {
   const still = stillUndeployable(record, project);
   const ready = project.environments
-    .filter(({ name }) => record.fields[name]?.['undeployable'] && !still.includes(name))
+    .filter((environment) => wasUndeployable(record.fields[environment.name] ?? {}, environment))
+    .filter(({ name }) => !still.includes(name))
     .filter(({ name }) => stacks.some(({ environment }) => environment.name === name));
   if (ready.length === 0) return record;
+  refuseCommittedMarks(
+    project.root,
+    ready.map(({ name }) => name),
+  );
   const now = recordOf(ready, stacks);
   const updated = {
     ...record,
@@ -61,6 +68,16 @@ function recordDeployable(
   writeFiles(project.root, staleFiles(project.root, new Map([[recordFile, recordText(updated)]]), [addressRecord]));
   io.info(`Updated ${recordFile}, because ${ready.map(({ name }) => name).join(', ')} can now be deployed. Commit it.`);
   return updated;
+}
+
+/** A pipeline discards its checkout. It would find the mark again in each run, and never refuse a change. */
+function refuseCommittedMarks(root: string, deployable: readonly string[]): void {
+  const { fields } = committedRecord(root);
+  const marked = deployable.filter((name) => fields[name]?.['undeployable']);
+  if (marked.length === 0) return;
+  throw new UserError(
+    `${recordFile} marks ${marked.join(', ')} as not deployable, which is no longer true. Run npx strongroom check --write, and commit the file.`,
+  );
 }
 
 function holdersIn({ environments }: ProjectRecord): readonly string[] {

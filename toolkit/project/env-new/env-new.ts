@@ -1,19 +1,19 @@
-import { ask } from '../../../cli/terminal/prompt';
-import type { Environment, EnvironmentInput } from '../../../config/environment';
 import { type Answers, costCentreOf, newEnvironment } from '../../../config/new-environment';
-import { placeholdersIn } from '../../../config/placeholders';
-import type { Project } from '../../../config/project';
+import { type Environment, type EnvironmentInput } from '../../../config/environment';
+import { type Project } from '../../../config/project';
 import { CONSEQUENCES } from '../../../config/schema/sharing';
 import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
-import { noteUndeployed } from '../../../synth/undeployed';
+import { answersIn, completed } from './env-answers';
+import { ask } from '../../../cli/terminal/prompt';
 import { confirmByTyping } from '../../ambient';
 import { counted, paragraph } from '../../text';
-import { stacksWithoutFindings } from '../draft';
-import { refreshGeneratedFiles } from '../generated/generated-files';
 import { examplesIn } from '../source-text';
-import { answersIn, completed } from './env-answers';
+import { loadProject } from '../../../synth/load-project';
+import { noteUndeployed } from '../../../synth/undeployed';
+import { placeholdersIn } from '../../../config/placeholders';
 import { podLogsNote, writeEnvironment } from './env-files';
+import { refreshGeneratedFiles } from '../generated/generated-files';
+import { stacksWithoutFindings } from '../draft';
 
 interface EnvNewOptions extends Partial<Answers> {
   /** File with answers. Options replace them. */
@@ -36,7 +36,6 @@ export async function createEnvironment(
 
   console.log(`Wrote ${writeEnvironment(input, project.root).join(' and ')}. The stacks have no findings.`);
   const generated = `Updated ${refreshGeneratedFiles(project, input.name).join(', ')}.`;
-  noteUndeployed(project.root, input.name);
   console.log(
     [generated, ...notes(input, environment, before, given)].flatMap((text) => paragraph('', text)).join('\n'),
   );

@@ -1,17 +1,17 @@
-import { refusalsSince } from '../../../checks/changes/refusals';
-import { exceptUndeployed, stillUndeployable } from '../../../checks/changes/undeployed';
-import { checkStacks } from '../../../checks/guardrails/check';
-import type { Project } from '../../../config/project';
+import { type FileKind } from './file-kind';
+import { type Project } from '../../../config/project';
+import { type StaleFile, staleFiles, writeFiles } from './stale-files';
+import { type SynthesizedStack } from '../../../synth/synthesized-stack';
 import { UserError } from '../../../constructs/user-error';
-import { readRecord } from '../../../synth/record';
-import { synthesize } from '../../../synth/synthesize';
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import { accessPages, checkovWaivers, manifests } from './from-stacks';
 import { addressRecord } from './address-record';
 import { alertPages } from './alert-pages';
-import type { FileKind } from './file-kind';
-import { accessPages, checkovWaivers, manifests } from './from-stacks';
+import { checkStacks } from '../../../checks/guardrails/check';
+import { exceptUndeployed, stillUndeployable } from '../../../checks/changes/undeployed';
 import { pipelines, terraformConfiguration } from './pipelines';
-import { type StaleFile, staleFiles, writeFiles } from './stale-files';
+import { readRecord } from '../../../synth/record';
+import { refusalsSince } from '../../../checks/changes/refusals';
+import { synthesize } from '../../../synth/synthesize';
 
 /** Texts by their paths, relative to the root of the project. */
 export type GeneratedFiles = ReadonlyMap<string, string>;
@@ -62,7 +62,7 @@ export function refreshGeneratedFiles(project: Project, added?: string): readonl
   const refusals = refusalsSince(record, project.environments, stacks);
   const reason =
     (checkStacks(stacks, project).findings.length > 0 && 'a guardrail has a finding') ||
-    (exceptUndeployed(project.root, refusals).length > 0 && 'a change is refused');
+    (refusals.length > 0 && 'a change is refused');
   if (reason)
     throw new UserError(`The generated files were not updated, because ${reason}. Run npx strongroom check --write.`);
   return writeGeneratedFiles(project.root, generatedFiles(project, stacks, stillUndeployable(record, project, added)));

@@ -1,20 +1,20 @@
-import { basename, relative, resolve } from 'node:path';
-import { stillUndeployable } from '../../../checks/changes/undeployed';
-import { ask } from '../../../cli/terminal/prompt';
-import { libraryRoot } from '../../../config/library';
-import { readRecord, recordFile } from '../../../synth/record';
-import { noteUndeployed } from '../../../synth/undeployed';
-import { counted, paragraph } from '../../text';
-import { stacksWithoutFindings, withNewDraft } from '../draft';
-import { podLogsNote } from '../env-new/env-files';
-import { generatedFiles, staleGeneratedFiles } from '../generated/generated-files';
-import { exampleMark } from '../source-text';
-import { completedManifest, manifestText } from '../update/manifest';
-import { type Vendored, vendored } from '../update/vendor';
-import { writeAll } from '../write-all';
 import { type ProjectAnswers, projectAnswers } from './answers';
+import { type Vendored, vendored } from '../update/vendor';
+import { ask } from '../../../cli/terminal/prompt';
+import { basename, relative, resolve } from 'node:path';
 import { besideExisting, exists, manifestOfFolder, refuseTaken, textIn } from './existing-files';
+import { completedManifest, manifestText } from '../update/manifest';
+import { counted, paragraph } from '../../text';
+import { exampleMark } from '../source-text';
+import { generatedFiles, staleGeneratedFiles } from '../generated/generated-files';
+import { libraryRoot } from '../../../config/library';
+import { noteUndeployed } from '../../../synth/undeployed';
+import { podLogsNote } from '../env-new/env-files';
 import { projectFiles } from './project-files';
+import { readRecord, recordFile } from '../../../synth/record';
+import { stacksWithoutFindings, withNewDraft } from '../draft';
+import { stillUndeployable } from '../../../checks/changes/undeployed';
+import { writeAll } from '../write-all';
 
 interface NewOptions extends Partial<Omit<ProjectAnswers, 'name'>> {
   /** Name of the first environment. */
@@ -53,8 +53,6 @@ export async function createProject(
   const others = [...generated, [library.path, library.tarball] as const].filter(([path]) => !exists(root, path));
   const packageJson = ['package.json', manifestText(manifest, textIn(root, 'package.json'))] as const;
   writeAll(root, new Map<string, string | Buffer>([...others, ...files, packageJson]));
-  // A folder that had a record can have been deployed.
-  if (others.some(([path]) => path === recordFile)) noteUndeployed(root, answers.name);
 
   const place = relative('.', root);
   console.log(

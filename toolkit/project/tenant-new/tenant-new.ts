@@ -1,15 +1,15 @@
-import type { Environment } from '../../../config/environment';
-import type { Project } from '../../../config/project';
-import { listed, shown } from '../../../constructs/explain';
+import { type DatabaseKind, checkTenantName, databaseKinds, tenantSource } from './tenant-source';
+import { type Environment } from '../../../config/environment';
+import { type NewTenant } from './additions';
+import { type Project } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
-import { environmentNamed } from '../../../synth/synthesize';
-import { noteUndeployed } from '../../../synth/undeployed';
-import { counted } from '../../text';
-import { stacksWithoutFindings } from '../draft';
-import type { NewTenant } from './additions';
 import { checkFree, editsFor, effective, fileOf, instructions, withTenant, write } from './registration';
-import { checkTenantName, type DatabaseKind, databaseKinds, tenantSource } from './tenant-source';
+import { counted } from '../../text';
+import { environmentNamed } from '../../../synth/synthesize';
+import { listed, shown } from '../../../constructs/explain';
+import { loadProject } from '../../../synth/load-project';
+import { noteUndeployed } from '../../../synth/undeployed';
+import { stacksWithoutFindings } from '../draft';
 
 interface TenantNewOptions {
   readonly env?: readonly string[];
@@ -37,7 +37,6 @@ export function createTenant(name: string, options: TenantNewOptions): void {
   });
   const files = effective(new Map([...own, ...editsFor(tenant, chosen, project)]), name, intended, project.root);
   const generated = write(files, project.root);
-  for (const one of chosen) noteUndeployed(project.root, one.name, `tenant-${name}`);
 
   console.log(`Wrote ${[...files.keys()].join(', ')}, and ${counted(generated.length, 'generated file')}.`);
   const byHand = instructions(tenant, chosen, files);

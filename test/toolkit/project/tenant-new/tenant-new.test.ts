@@ -1,13 +1,13 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { readEnvironments } from '../../../../config/project';
-import { inFolder } from '../../../../synth/load-project';
-import { undeployedIn } from '../../../../synth/undeployed';
-import { fieldsWithTenant, sourceWithTenant } from '../../../../toolkit/project/tenant-new/additions';
-import { createTenant } from '../../../../toolkit/project/tenant-new/tenant-new';
 import { classOf } from '../../../../toolkit/project/tenant-new/tenant-source';
 import { contentsOf, emptyFolder, linkPackages, printedBy, runNew } from '../../../cli/new-project';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { createTenant } from '../../../../toolkit/project/tenant-new/tenant-new';
 import { example } from '../../../example/project';
+import { fieldsWithTenant, sourceWithTenant } from '../../../../toolkit/project/tenant-new/additions';
+import { inFolder } from '../../../../synth/load-project';
+import { join } from 'node:path';
+import { readEnvironments } from '../../../../config/project';
+import { undeployedIn } from '../../../../synth/undeployed';
 
 const original = emptyFolder();
 beforeAll(() => runNew(original));
@@ -37,7 +37,6 @@ test.each([
     expect(files['environments/dev.ts']).toContain(`vault: true, connects: { ${port}: ['10.0.0.0/16'] }`);
     expect(files['environments/dev.ts']).toContain("'web-shop-db.dev.example' } }, // An example");
     expect(files['docs/access/dev.md']).toContain('web-shop/database/creds/web-shop-app');
-    expect(undeployedIn(root)).toEqual([['dev'], ['dev', 'tenant-web-shop']]);
     expect(Object.keys(files).filter((path) => path.includes('draft'))).toEqual([]);
   },
 );
