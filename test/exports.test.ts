@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { libraryRoot } from '../config/library';
 import { publicConstructFiles } from '../scripts/public-constructs';
-import { Folder } from './cli/check/small-project';
+import { Folder } from './toolkit/review/check/small-project';
 
 const modules = readdirSync(join(libraryRoot, 'constructs'), { recursive: true, encoding: 'utf8' })
   .flatMap((file) => (file.endsWith('.ts') ? `constructs/${file.slice(0, -3)}` : []))

@@ -1,11 +1,11 @@
 import { emulatedAccount } from '../../bench/emulated-account';
-import { ApplyRecords } from '../../cli/plan/apply-records';
 import { stateBucket, stateKey } from '../../stacks/names';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
-import { Folder } from '../cli/check/small-project';
-import { stackNamed } from '../cli/plan/plans';
+import { ApplyRecords } from '../../toolkit/review/plan/apply-records';
 import { example } from '../example/project';
 import { useAws } from '../servers/moto';
+import { Folder } from '../toolkit/review/check/small-project';
+import { stackNamed } from '../toolkit/review/plan/plans';
 
 /** A stack with an asset, an output that it reads and a group that it looks up, and a bucket with its state. Releases have recorded digests of these values. */
 export async function appliedStack() {

@@ -1,27 +1,28 @@
-import { FakeVault } from '../toolkit/deploy/init/fake-vault';
-import { Folder } from '../cli/check/small-project';
-import { RecordFile, phaseOf } from '../../toolkit/deploy/init/record';
-import { ShareStore } from '../../toolkit/deploy/init/share-store';
-import { SnapshotStore } from '../../toolkit/operate/snapshot/store';
-import { appliedStack } from './applied-stack';
-import { awsVariables, useAws } from '../servers/moto';
-import { commitsWith, listPath, readList } from './lists';
-import { example } from '../example/project';
-import { gunzipSync } from 'node:zlib';
-import { holdCeremony } from '../../toolkit/deploy/init/ceremony';
-import { join } from 'node:path';
-import { metadata, vaultStub } from '../cli/vault-stub';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { readMessage } from 'openpgp';
-import { readRecord } from '../../synth/record';
-import { readStatus } from '../../toolkit/operate/secrets/secrets';
-import { refusalsSince } from '../../checks/changes/refusals';
-import { restoreAfterEach } from '../conditions';
-import { runProgram } from '../cli/run-program';
-import { secretsManagerStub } from './secrets-manager-stub';
-import { snapshotStoreStub } from '../servers/aws-stub';
-import { synthesizeAll } from '../all-stacks';
 import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { readMessage } from 'openpgp';
+import { refusalsSince } from '../../checks/changes/refusals';
+import { readRecord } from '../../synth/record';
+import { holdCeremony } from '../../toolkit/deploy/init/ceremony';
+import { phaseOf, RecordFile } from '../../toolkit/deploy/init/record';
+import { ShareStore } from '../../toolkit/deploy/init/share-store';
+import { readStatus } from '../../toolkit/operate/secrets/secrets';
+import { SnapshotStore } from '../../toolkit/operate/snapshot/store';
+import { synthesizeAll } from '../all-stacks';
+import { runProgram } from '../cli/run-program';
+import { metadata, vaultStub } from '../cli/vault-stub';
+import { restoreAfterEach } from '../conditions';
+import { example } from '../example/project';
+import { snapshotStoreStub } from '../servers/aws-stub';
+import { awsVariables, useAws } from '../servers/moto';
+import { FakeVault } from '../toolkit/deploy/init/fake-vault';
+import { Folder } from '../toolkit/review/check/small-project';
+import { appliedStack } from './applied-stack';
+import { commitsWith, listPath, readList } from './lists';
+import { storedData } from './record-stored';
+import { secretsManagerStub } from './secrets-manager-stub';
 
 restoreAfterEach();
 
@@ -117,4 +118,16 @@ describe.each(commitsWith('addresses.json.gz'))('the records of commit %s', (com
     for (const [path, body] of Object.entries<string>(applies)) put(path, body);
     expect(await records.upToDate([stack])).toEqual([stack.name]);
   });
+});
+
+test('the script for the next release records each kind of stored data', async () => {
+  const recorded = await storedData(synthesizeAll().stacks);
+  const { snapshots, shares, applies } = JSON.parse(readList('a996d0b1/stored.json'));
+  expect(recorded).toMatchObject({
+    snapshots,
+    applies,
+    records: { interrupted: { threshold: 2 }, ended: { threshold: 2 } },
+  });
+  expect(Object.keys(recorded.shares)).toEqual(Object.keys(shares));
+  expect(recorded.secrets.length).toBeGreaterThan(3);
 });

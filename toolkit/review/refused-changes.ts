@@ -1,17 +1,15 @@
-import { type Context } from '../context';
-import { type Io } from '../io';
-import { type Project } from '../../config/project';
-import { type ProjectRecord, readRecord, recordFile } from '../../synth/record';
-import { type SynthesizedStack } from '../../synth/synthesized-stack';
-import { UserError } from '../../constructs/user-error';
-import { addressRecord, recordText } from '../project/generated/address-record';
-import { committedRecord } from '../synth/record';
 import { recordOf } from '../../checks/changes/record';
 import { refusalLines } from '../../checks/changes/refusal';
 import { refusalsSince } from '../../checks/changes/refusals';
+import { stillUndeployable, wasUndeployable } from '../../checks/changes/undeployed';
+import type { Project } from '../../config/project';
+import { UserError } from '../../constructs/user-error';
+import { committedRecord, type ProjectRecord, readRecord, recordFile } from '../../synth/record';
+import type { SynthesizedStack } from '../../synth/synthesized-stack';
+import type { Context } from '../context';
+import type { Io } from '../io';
+import { addressRecord, recordText } from '../project/generated/address-record';
 import { staleFiles, writeFiles } from '../project/generated/stale-files';
-import { stillUndeployable } from '../../checks/changes/undeployed';
-import { wasUndeployable } from '../checks/changes/undeployed';
 
 /**
  * Compares stacks with the record of their project. Commands call it before they write stacks that are applied. It records a new

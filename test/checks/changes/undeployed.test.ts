@@ -1,5 +1,4 @@
-import { type Folder } from '../../cli/check/small-project';
-import { Folder, config, smallProject } from '../../toolkit/review/check/small-project';
+import { config, type Folder, smallProject } from '../../toolkit/review/check/small-project';
 
 const [exampleAccount, account] = ['444455556666', '987654321098'];
 const [exampleCentre, centre] = ["'example-cost-centre'", "'42'"];

@@ -1,19 +1,18 @@
+import { ask } from '../../../cli/terminal/prompt';
+import type { Environment, EnvironmentInput } from '../../../config/environment';
 import { type Answers, costCentreOf, newEnvironment } from '../../../config/new-environment';
-import { type Environment, type EnvironmentInput } from '../../../config/environment';
-import { type Project } from '../../../config/project';
+import { placeholdersIn } from '../../../config/placeholders';
+import type { Project } from '../../../config/project';
 import { CONSEQUENCES } from '../../../config/schema/sharing';
 import { UserError } from '../../../constructs/user-error';
-import { answersIn, completed } from './env-answers';
-import { ask } from '../../../cli/terminal/prompt';
+import { loadProject } from '../../../synth/load-project';
 import { confirmByTyping } from '../../ambient';
 import { counted, paragraph } from '../../text';
-import { examplesIn } from '../source-text';
-import { loadProject } from '../../../synth/load-project';
-import { noteUndeployed } from '../../../synth/undeployed';
-import { placeholdersIn } from '../../../config/placeholders';
-import { podLogsNote, writeEnvironment } from './env-files';
-import { refreshGeneratedFiles } from '../generated/generated-files';
 import { stacksWithoutFindings } from '../draft';
+import { refreshGeneratedFiles } from '../generated/generated-files';
+import { examplesIn } from '../source-text';
+import { answersIn, completed } from './env-answers';
+import { podLogsNote, writeEnvironment } from './env-files';
 
 interface EnvNewOptions extends Partial<Answers> {
   /** File with answers. Options replace them. */

@@ -1,17 +1,17 @@
-import { type FileKind } from './file-kind';
-import { type Project } from '../../../config/project';
-import { type StaleFile, staleFiles, writeFiles } from './stale-files';
-import { type SynthesizedStack } from '../../../synth/synthesized-stack';
+import { refusalsSince } from '../../../checks/changes/refusals';
+import { stillUndeployable } from '../../../checks/changes/undeployed';
+import { checkStacks } from '../../../checks/guardrails/check';
+import type { Project } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
-import { accessPages, checkovWaivers, manifests } from './from-stacks';
+import { readRecord } from '../../../synth/record';
+import { synthesize } from '../../../synth/synthesize';
+import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { addressRecord } from './address-record';
 import { alertPages } from './alert-pages';
-import { checkStacks } from '../../../checks/guardrails/check';
-import { exceptUndeployed, stillUndeployable } from '../../../checks/changes/undeployed';
+import type { FileKind } from './file-kind';
+import { accessPages, checkovWaivers, manifests } from './from-stacks';
 import { pipelines, terraformConfiguration } from './pipelines';
-import { readRecord } from '../../../synth/record';
-import { refusalsSince } from '../../../checks/changes/refusals';
-import { synthesize } from '../../../synth/synthesize';
+import { type StaleFile, staleFiles, writeFiles } from './stale-files';
 
 /** Texts by their paths, relative to the root of the project. */
 export type GeneratedFiles = ReadonlyMap<string, string>;

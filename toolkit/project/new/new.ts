@@ -1,20 +1,19 @@
-import { type ProjectAnswers, projectAnswers } from './answers';
-import { type Vendored, vendored } from '../update/vendor';
-import { ask } from '../../../cli/terminal/prompt';
 import { basename, relative, resolve } from 'node:path';
-import { besideExisting, exists, manifestOfFolder, refuseTaken, textIn } from './existing-files';
-import { completedManifest, manifestText } from '../update/manifest';
-import { counted, paragraph } from '../../text';
-import { exampleMark } from '../source-text';
-import { generatedFiles, staleGeneratedFiles } from '../generated/generated-files';
-import { libraryRoot } from '../../../config/library';
-import { noteUndeployed } from '../../../synth/undeployed';
-import { podLogsNote } from '../env-new/env-files';
-import { projectFiles } from './project-files';
-import { readRecord, recordFile } from '../../../synth/record';
-import { stacksWithoutFindings, withNewDraft } from '../draft';
 import { stillUndeployable } from '../../../checks/changes/undeployed';
+import { ask } from '../../../cli/terminal/prompt';
+import { libraryRoot } from '../../../config/library';
+import { readRecord } from '../../../synth/record';
+import { counted, paragraph } from '../../text';
+import { stacksWithoutFindings, withNewDraft } from '../draft';
+import { podLogsNote } from '../env-new/env-files';
+import { generatedFiles, staleGeneratedFiles } from '../generated/generated-files';
+import { exampleMark } from '../source-text';
+import { completedManifest, manifestText } from '../update/manifest';
+import { type Vendored, vendored } from '../update/vendor';
 import { writeAll } from '../write-all';
+import { type ProjectAnswers, projectAnswers } from './answers';
+import { besideExisting, exists, manifestOfFolder, refuseTaken, textIn } from './existing-files';
+import { projectFiles } from './project-files';
 
 interface NewOptions extends Partial<Omit<ProjectAnswers, 'name'>> {
   /** Name of the first environment. */

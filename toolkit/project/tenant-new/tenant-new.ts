@@ -1,15 +1,14 @@
-import { type DatabaseKind, checkTenantName, databaseKinds, tenantSource } from './tenant-source';
-import { type Environment } from '../../../config/environment';
-import { type NewTenant } from './additions';
-import { type Project } from '../../../config/project';
-import { UserError } from '../../../constructs/user-error';
-import { checkFree, editsFor, effective, fileOf, instructions, withTenant, write } from './registration';
-import { counted } from '../../text';
-import { environmentNamed } from '../../../synth/synthesize';
+import type { Environment } from '../../../config/environment';
+import type { Project } from '../../../config/project';
 import { listed, shown } from '../../../constructs/explain';
+import { UserError } from '../../../constructs/user-error';
 import { loadProject } from '../../../synth/load-project';
-import { noteUndeployed } from '../../../synth/undeployed';
+import { environmentNamed } from '../../../synth/synthesize';
+import { counted } from '../../text';
 import { stacksWithoutFindings } from '../draft';
+import type { NewTenant } from './additions';
+import { checkFree, editsFor, effective, fileOf, instructions, withTenant, write } from './registration';
+import { checkTenantName, type DatabaseKind, databaseKinds, tenantSource } from './tenant-source';
 
 interface TenantNewOptions {
   readonly env?: readonly string[];

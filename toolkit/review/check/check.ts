@@ -1,18 +1,18 @@
-import { type Report, exitCodeOf, hasMistakes, jsonOf, textOf } from './report';
-import { UserError } from '../../../constructs/user-error';
-import { checkStacks } from '../../../checks/guardrails/check';
-import { colour } from '../../../cli/terminal/colour';
-import { exceptUndeployed, stillUndeployable } from '../../../checks/changes/undeployed';
-import { findProjectRoot } from '../../../synth/project-root';
-import { generatedFiles, staleGeneratedFiles } from '../../project/generated/generated-files';
-import { loadProject } from '../../../synth/load-project';
-import { missingChecksums } from '../../../synth/provider-checksums';
-import { readRecord } from '../../../synth/record';
 import { refusalsSince } from '../../../checks/changes/refusals';
 import { synthesizeApproved } from '../../../checks/changes/removed-mounts';
-import { typeErrors } from './types';
-import { unapproved } from './approvals';
+import { stillUndeployable } from '../../../checks/changes/undeployed';
+import { checkStacks } from '../../../checks/guardrails/check';
+import { colour } from '../../../cli/terminal/colour';
+import { UserError } from '../../../constructs/user-error';
+import { loadProject } from '../../../synth/load-project';
+import { findProjectRoot } from '../../../synth/project-root';
+import { missingChecksums } from '../../../synth/provider-checksums';
+import { readRecord } from '../../../synth/record';
+import { generatedFiles, staleGeneratedFiles } from '../../project/generated/generated-files';
 import { writeFiles } from '../../project/generated/stale-files';
+import { unapproved } from './approvals';
+import { exitCodeOf, hasMistakes, jsonOf, type Report, textOf } from './report';
+import { typeErrors } from './types';
 
 interface CheckOptions {
   readonly write?: boolean;

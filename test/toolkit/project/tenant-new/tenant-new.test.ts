@@ -1,13 +1,12 @@
-import { classOf } from '../../../../toolkit/project/tenant-new/tenant-source';
-import { contentsOf, emptyFolder, linkPackages, printedBy, runNew } from '../../../cli/new-project';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { createTenant } from '../../../../toolkit/project/tenant-new/tenant-new';
-import { example } from '../../../example/project';
-import { fieldsWithTenant, sourceWithTenant } from '../../../../toolkit/project/tenant-new/additions';
-import { inFolder } from '../../../../synth/load-project';
 import { join } from 'node:path';
 import { readEnvironments } from '../../../../config/project';
-import { undeployedIn } from '../../../../synth/undeployed';
+import { inFolder } from '../../../../synth/load-project';
+import { fieldsWithTenant, sourceWithTenant } from '../../../../toolkit/project/tenant-new/additions';
+import { createTenant } from '../../../../toolkit/project/tenant-new/tenant-new';
+import { classOf } from '../../../../toolkit/project/tenant-new/tenant-source';
+import { contentsOf, emptyFolder, linkPackages, printedBy, runNew } from '../../../cli/new-project';
+import { example } from '../../../example/project';
 
 const original = emptyFolder();
 beforeAll(() => runNew(original));
