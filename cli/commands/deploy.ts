@@ -80,7 +80,7 @@ export function addDeployCommands(program: Command): void {
     .option('--start-over', 'create new shares, because the Vault that was initialized before no longer exists')
     .option('--accept-unproven-login', 'revoke the root token even though no login can be tested from here')
     .option(...json)
-    .action(async (name, options) => (await import('../../toolkit/deploy/init/init')).init(name, options));
+    .action(async (name, options) => (await import('../deploy/init')).initCommand(name, options));
 
   command(
     program,
@@ -106,7 +106,7 @@ export function addDeployCommands(program: Command): void {
     )
     .option(...dryRun)
     .option(...json)
-    .action(async (name, options) => (await import('../../toolkit/deploy/seed/seed')).seed(name, options));
+    .action(async (name, options) => (await import('../deploy/seed')).seedCommand(name, options));
 
   addPipelineCommands(program);
 

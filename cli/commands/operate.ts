@@ -63,7 +63,7 @@ export function addOperateCommands(program: Command): void {
     .summary('show the age of every secret')
     .argument(...environment)
     .option(...json)
-    .action(async (name, options) => (await import('../../toolkit/operate/secrets/rotation')).rotation(name, options));
+    .action(async (name, options) => (await import('../operate/rotation')).rotationCommand(name, options));
 
   command(
     program,
@@ -75,7 +75,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option('--secret <path...>', 'only these secrets, as <mount>/<path>')
     .option(...json)
-    .action(async (name, options) => (await import('../../toolkit/operate/secrets/rotate')).rotate(name, options));
+    .action(async (name, options) => (await import('../operate/rotate')).rotateCommand(name, options));
 
   addSnapshotCommands(program);
 
@@ -91,12 +91,12 @@ function addSnapshotCommands(program: Command): void {
   command(snapshot, 'save', 'take a snapshot now', 'snapshot save prod')
     .argument(...environment)
     .option(...json)
-    .action(async (name, options) => (await import('../../toolkit/operate/snapshot/snapshot')).save(name, options));
+    .action(async (name, options) => (await import('../operate/snapshot')).saveCommand(name, options));
   command(snapshot, 'list', 'list snapshots, newest first', 'snapshot list dr --from prod')
     .argument(...environment)
     .option(...from)
     .option(...json)
-    .action(async (name, options) => (await import('../../toolkit/operate/snapshot/snapshot')).list(name, options));
+    .action(async (name, options) => (await import('../operate/snapshot')).listCommand(name, options));
   command(
     snapshot,
     'verify',
@@ -108,7 +108,7 @@ function addSnapshotCommands(program: Command): void {
     .option(...from)
     .option(...json)
     .action(async (name, snapshot, options) =>
-      (await import('../../toolkit/operate/snapshot/snapshot')).verify(name, snapshot, options),
+      (await import('../operate/snapshot')).verifyCommand(name, snapshot, options),
     );
   command(
     snapshot,
@@ -126,7 +126,7 @@ function addSnapshotCommands(program: Command): void {
       values.secretPath,
     )
     .action(async (name, snapshot, options) =>
-      (await import('../../toolkit/operate/snapshot/snapshot')).restore(name, snapshot, options),
+      (await import('../operate/snapshot')).restoreCommand(name, snapshot, options),
     );
 }
 
@@ -144,7 +144,7 @@ function addRecoveryCommands(program: Command): void {
     .option('--ciphertext', 'print the encrypted share, for gpg --decrypt')
     .option('--share-from-stdin', 'check a share that gpg has decrypted')
     .option('--new', 'use the new share, while recovery rotate is in progress')
-    .action(async (name, options) => (await import('../../toolkit/operate/recovery/verify')).verify(name, options));
+    .action(async (name, options) => (await import('../operate/recovery')).verifyCommand(name, options));
   command(
     recovery,
     'rotate',
@@ -157,7 +157,7 @@ function addRecoveryCommands(program: Command): void {
     .option('--holder <name>', 'with --share: log in to Vault with the IAM role of this holder', values.holder)
     .option('--start-over', 'cancel a rotation that nobody continues')
     .option('--yes', 'do not ask for confirmation. Compare the fingerprints of the holders first')
-    .action(async (name, options) => (await import('../../toolkit/operate/recovery/rotate')).rotate(name, options));
+    .action(async (name, options) => (await import('../operate/recovery')).rotateCommand(name, options));
 }
 
 function addRootCommands(program: Command): void {
@@ -173,9 +173,9 @@ function addRootCommands(program: Command): void {
     .option('--share <nonce>', 'give a share to the attempt with this nonce, which someone else started', values.nonce)
     .option('--holder <name>', 'with --share: log in to Vault with the IAM role of this holder', values.holder)
     .action(async (name, command, options) =>
-      (await import('../../toolkit/operate/root/root')).generate(name, command, options),
+      (await import('../operate/root')).generateCommand(name, command, options),
     );
   command(root, 'cancel', 'cancel an attempt to generate a root token', 'root cancel dev')
     .argument(...environment)
-    .action(async (name) => (await import('../../toolkit/operate/root/root')).cancel(name));
+    .action(async (name) => (await import('../operate/root')).cancelCommand(name));
 }

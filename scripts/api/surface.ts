@@ -11,10 +11,10 @@ const jsonPrinters: Readonly<Record<string, string>> = {
   bootstrap: 'toolkit/deploy/bootstrap/bootstrap.ts',
   'ci summary': 'cli/deploy/ci-reports.ts',
   'doctor, preflight and verify': 'toolkit/operate/doctor/doctor.ts',
-  init: 'toolkit/deploy/init/init.ts',
+  init: 'cli/deploy/init.ts',
   plan: 'cli/review/plan.ts',
-  'seed, rotate and rotation': 'toolkit/operate/secrets/secrets.ts',
-  snapshot: 'toolkit/operate/snapshot/snapshot.ts',
+  'seed, rotate and rotation': 'cli/operate/secret-outcomes.ts',
+  snapshot: 'cli/operate/snapshot.ts',
 };
 
 /** Files of each import path. */

@@ -20,6 +20,7 @@ import { checks, runCheck } from '../../toolkit/operate/doctor/doctor';
 import { mendedBy } from '../../toolkit/review/plan/planned-stack';
 import { installProvider, requirements, terraform } from '../changes/lab/terraform';
 import { testUnless } from '../conditions';
+import { targetOf } from '../context';
 import { hosted, synthesizeOnly } from '../existing-platform';
 import { type AwsAnswers, awsStub } from '../servers/aws-stub';
 import { startDevVault, withoutVault } from '../servers/dev-vault';
@@ -151,7 +152,7 @@ withVault(
 
     // Vault has no credentials for AWS. It only asks STS who has signed.
     await put('auth/strongroom-aws/config/client', { sts_endpoint: `${aws.url}/sts` });
-    const login = findLogin(environment, inside[0]!, caller);
+    const login = findLogin(targetOf(environment), inside[0]!, caller);
     if ('reason' in login) throw new Error(login.reason);
     const { auth } = await put(login.path, { role: login.role, ...(await login.credentials()) });
     expect(auth.policies).toEqual(['ci-apply']);

@@ -14,6 +14,7 @@ import { unsealKeyAlias } from '../../stacks/names';
 import { openSnapshot } from '../../toolkit/operate/snapshot/archive';
 import { checkSealKey } from '../../toolkit/operate/snapshot/restore';
 import { SnapshotStore } from '../../toolkit/operate/snapshot/store';
+import { targetOf } from '../context';
 import type { Say } from '../e2e/results';
 import { policiesByHand } from '../e2e/stack-by-hand';
 import { contentsOf, fillVault, overwrite, refuseDifferences } from '../e2e/vault-contents';
@@ -140,7 +141,11 @@ async function proveReplica(prod: Region, dr: Region, primary: string): Promise<
 
 /** Where prod saves, where S3 copies that to, and where dr saves. */
 function stores({ environment: prod }: Region, { environment: dr }: Region) {
-  return { saved: SnapshotStore.of(prod), copied: SnapshotStore.of(prod, dr), own: SnapshotStore.of(dr) };
+  return {
+    saved: SnapshotStore.of(targetOf(prod)),
+    copied: SnapshotStore.of(targetOf(dr), prod),
+    own: SnapshotStore.of(targetOf(dr)),
+  };
 }
 
 async function createBuckets(prod: Region, dr: Region): Promise<void> {
@@ -168,10 +173,10 @@ async function replicate(prod: Region, dr: Region): Promise<void> {
 /** A key that dr would have of its own, and the replica while it is disabled, whatever its primary is then. */
 async function refuseOtherKeys(prod: Region, dr: Region): Promise<void> {
   const facts = await openSnapshot((await stores(prod, dr).copied.read('latest')).archive);
-  await rejects(checkSealKey({ ...dr.environment, seal: {} }, facts), /needs the unseal key/);
+  await rejects(checkSealKey(targetOf({ ...dr.environment, seal: {} }), facts), /needs the unseal key/);
   const KeyId = facts.sealKeys[0]!.split('/')[1];
   await dr.kms.send(new DisableKeyCommand({ KeyId }));
-  await rejects(checkSealKey(dr.environment, facts), /is Disabled. Vault would stay sealed/);
-  await checkSealKey(prod.environment, facts);
+  await rejects(checkSealKey(targetOf(dr.environment), facts), /is Disabled. Vault would stay sealed/);
+  await checkSealKey(targetOf(prod.environment), facts);
   await dr.kms.send(new EnableKeyCommand({ KeyId }));
 }

@@ -2,6 +2,7 @@ import { rejects } from 'node:assert/strict';
 import { VaultClient } from '../../toolkit/clients/vault';
 import { planRestore, readCanary, restore, saveSnapshot } from '../../toolkit/operate/snapshot/restore';
 import type { SnapshotStore } from '../../toolkit/operate/snapshot/store';
+import { FakeIo, targetOf } from '../context';
 import type { Say } from '../e2e/results';
 import {
   type Contents,
@@ -52,7 +53,7 @@ export const totalLoss: Drill = {
 async function loseAll(world: World, store: SnapshotStore, before: Contents, say: Say) {
   const vault = await world.vault();
   const saving = Date.now();
-  await saveSnapshot(vault, store);
+  await saveSnapshot(new FakeIo(), vault, store);
   const saved = (Date.now() - saving) / 1000;
   await overwrite(vault, 0);
 
@@ -63,10 +64,16 @@ async function loseAll(world: World, store: SnapshotStore, before: Contents, say
   const empty = new VaultClient((await world.nodes.leader()).address, world.authority.pem, root);
   const { environment } = world;
   const snapshot = await store.read('latest');
-  const request = { environment, vault: empty, snapshot, store };
+  const request = {
+    ...targetOf(environment),
+    io: Object.assign(new FakeIo(), { info: say }),
+    vault: empty,
+    snapshot,
+    store,
+  };
   await rejects(planRestore({ ...request, fromOtherCluster: false }), /--from-other-cluster/);
   const plan = await planRestore({ ...request, fromOtherCluster: true });
-  const { seconds: restored } = await restore(plan, say);
+  const { seconds: restored } = await restore(plan);
   await readCanary(await world.vault(), 'snapshot-drill/0');
   const recovered = (Date.now() - start) / 1000;
 

@@ -20,7 +20,7 @@ import {
   SnapshotStore,
   type StoredSnapshot,
 } from '../../toolkit/operate/snapshot/store';
-import { awsAccess } from '../context';
+import { awsAccess, FakeIo, targetOf } from '../context';
 import type { AccountRun } from './account-run';
 import { type Results, Skip } from './results';
 import { fillVault, overwrite, readValue } from './vault-contents';
@@ -48,7 +48,7 @@ class SnapshotDrill {
   private saved?: ListedSnapshot;
 
   constructor(private readonly run: AccountRun) {
-    this.store = SnapshotStore.of(run.environment);
+    this.store = SnapshotStore.of(targetOf(run.environment));
     this.s3 = new S3Client(awsAccess(run.environment));
   }
 
@@ -61,7 +61,7 @@ class SnapshotDrill {
     secrets.push(...(await fillVault(await this.vault(), COUNT)).slice(0, 20));
     const leader = await nodes.leader();
     const standby = nodes.all.find((node) => node !== leader)!;
-    this.saved = await saveSnapshot(this.clientOf(standby.address), this.store);
+    this.saved = await saveSnapshot(new FakeIo(), this.clientOf(standby.address), this.store);
     const { archive, cluster, name } = await this.store.read('latest');
     const facts = await openSnapshot(archive);
     if (name !== this.saved.name || !cluster || facts.sealKeys.length !== 1) throw new Error(`read back as ${name}`);
@@ -105,7 +105,7 @@ class SnapshotDrill {
     const written = await overwrite(vault, 0);
     this.run.secrets.push(written);
     const plan = await this.plan(await this.latest());
-    const { seconds, savedAs } = await restore(plan, () => {});
+    const { seconds, savedAs } = await restore(plan);
     if ((await readValue(await this.vault(), 0)) !== was) throw new Error('the value of the snapshot is not back');
     if (!savedAs.endsWith(beforeRestore)) throw new Error(`what was there is called ${savedAs}`);
     if ((await this.latest()).name !== this.saved?.name) throw new Error('it is the latest now');
@@ -134,7 +134,8 @@ class SnapshotDrill {
   private async plan(snapshot: StoredSnapshot) {
     const { environment } = this.run;
     return planRestore({
-      environment,
+      ...targetOf(environment),
+      io: new FakeIo(),
       vault: await this.vault(),
       snapshot,
       store: this.store,

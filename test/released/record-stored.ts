@@ -11,6 +11,7 @@ import { readStatus } from '../../toolkit/operate/secrets/secrets';
 import { openSnapshot } from '../../toolkit/operate/snapshot/archive';
 import { beforeRestore, SnapshotStore } from '../../toolkit/operate/snapshot/store';
 import { metadata, vaultStub } from '../cli/vault-stub';
+import { targetOf } from '../context';
 import { example } from '../example/project';
 import { snapshotStoreStub } from '../servers/aws-stub';
 import { useAws } from '../servers/moto';
@@ -34,7 +35,7 @@ async function snapshots() {
   const { aws, address, stop } = await snapshotStoreStub();
   useAws(address);
   const archive = readFileSync(listPath('snapshot.tar.gz'));
-  const store = SnapshotStore.of(prod!);
+  const store = SnapshotStore.of(targetOf(prod!));
   const cluster = { id: 'c1', name: 'vault-prod' };
   await store.add(archive, cluster, '', new Date('2026-11-22T01:00:00Z'));
   await store.add(archive, cluster, beforeRestore, new Date('2026-11-23T09:30:00Z'));
@@ -43,7 +44,7 @@ async function snapshots() {
     key,
     Object.fromEntries(Object.entries(headers).filter(([name]) => name.startsWith('x-amz-meta-'))),
   ]);
-  const buckets = { prod: store.bucket, dr: SnapshotStore.of(prod!, dr).bucket };
+  const buckets = { prod: store.bucket, dr: SnapshotStore.of(targetOf(dr!), prod).bucket };
   return { buckets, objects: Object.fromEntries(objects), facts: await openSnapshot(archive) };
 }
 

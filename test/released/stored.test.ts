@@ -14,6 +14,7 @@ import { synthesizeAll } from '../all-stacks';
 import { runProgram } from '../cli/run-program';
 import { metadata, vaultStub } from '../cli/vault-stub';
 import { restoreAfterEach } from '../conditions';
+import { targetOf } from '../context';
 import { example } from '../example/project';
 import { snapshotStoreStub } from '../servers/aws-stub';
 import { awsVariables, useAws } from '../servers/moto';
@@ -51,7 +52,10 @@ describe.each(commitsWith('stored.json'))('what commit %s has stored', (commit) 
     const [prod, dr] = ['prod', 'dr'].map((name) => example.environments.find((one) => one.name === name)!);
     const { aws, address } = await started(snapshotStoreStub());
     useAws(address);
-    expect({ prod: SnapshotStore.of(prod!).bucket, dr: SnapshotStore.of(prod!, dr).bucket }).toEqual(snapshots.buckets);
+    expect({
+      prod: SnapshotStore.of(targetOf(prod!)).bucket,
+      dr: SnapshotStore.of(targetOf(dr), prod!).bucket,
+    }).toEqual(snapshots.buckets);
     const body = readFileSync(listPath('snapshot.tar.gz'));
     for (const key of Object.keys(snapshots.objects)) aws.objects.set(key, { body, headers: snapshots.objects[key] });
     aws.key = { KeyId: snapshots.facts.sealKeys[0].split('/')[1], KeyState: 'Enabled' };

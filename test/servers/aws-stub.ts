@@ -68,11 +68,14 @@ interface StubbedAws {
 /** Answers the requests of `strongroom snapshot` to S3 and KMS. The end-to-end run uses moto instead. */
 export async function snapshotStoreStub() {
   const aws: StubbedAws = { objects: new Map(), key: undefined };
+  /** The expected owner of the bucket in each request. */
+  const owners: unknown[] = [];
   const { server, url, stop } = await listen();
   server.on('request', async (incoming, outgoing) => {
     const body = await buffer(incoming);
     const url = new URL(incoming.url!, 'http://stub');
     const key = url.pathname.split('/').slice(2).join('/');
+    owners.push(incoming.headers['x-amz-expected-bucket-owner']);
     const object = aws.objects.get(key);
     if (String(incoming.headers['x-amz-target']).endsWith('DescribeKey')) {
       outgoing.statusCode = aws.key ? 200 : 400;
@@ -98,7 +101,7 @@ export async function snapshotStoreStub() {
       outgoing.end('<Error><Code>NoSuchKey</Code><Message>gone</Message></Error>');
     }
   });
-  return { aws, address: url, stop };
+  return { aws, owners, address: url, stop };
 }
 
 /** Time in the name of a snapshot, as S3 writes times. For any other key, the start of 2026. */

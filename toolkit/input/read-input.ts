@@ -24,7 +24,7 @@ export type Encoding = 'UTF-8' | 'UTF-8 with a byte order mark' | 'UTF-16LE' | '
 /** A line without its line end, or the reason why it is not text. `number` starts at 1. */
 export type Line = { readonly number: number } & ({ readonly text: string } | { readonly error: UserError });
 
-type Stream = AsyncIterable<Buffer | string>;
+export type Stream = AsyncIterable<Buffer | string>;
 
 const standardInput = 'Standard input';
 const fileErrors: Record<string, string> = {
@@ -59,7 +59,7 @@ export function readFileInput(file: string, limit: Limit): Input {
 }
 
 /** Reads standard input to its end. Throws a `UserError` as soon as it exceeds the limit. */
-export async function readStandardInput(limit: Limit, stream: Stream = process.stdin): Promise<Input> {
+export async function readStandardInput(limit: Limit, stream: Stream): Promise<Input> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of stream) {
@@ -89,7 +89,7 @@ export function encodingOf(bytes: Buffer): Encoding {
 }
 
 /** Yields each line of standard input that is not blank, as it arrives. Throws a `UserError` as soon as a line exceeds the limit. */
-export async function* readLines(limit: Limit, stream: Stream = process.stdin): AsyncGenerator<Line> {
+export async function* readLines(limit: Limit, stream: Stream): AsyncGenerator<Line> {
   let encoding: Encoding | undefined;
   let parts: Buffer[] = [];
   let size = 0;

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
+import { caller } from '../../../cli/caller';
 import { HiddenInput } from '../../../cli/terminal/hidden-input';
 import { ask, askHidden } from '../../../cli/terminal/prompt';
 import { askValue } from '../../../toolkit/deploy/seed/answers';
@@ -25,7 +26,7 @@ function use(stdin: Readable, ...answers: (string | Buffer)[]): void {
 }
 const typing = (...answers: (string | Buffer)[]) => use(Object.assign(new PassThrough(), { isTTY: true }), ...answers);
 const pasted = (text: string) => `\u001b[200~${text}\u001b[201~`;
-const askBundle = () => askValue('shop/ca', 'bundle', 'skip');
+const askBundle = () => askValue(caller().io, 'shop/ca', 'bundle', 'skip');
 
 test.each([
   ['as typed lines', (pem + pem).replaceAll('\n', '\r')],

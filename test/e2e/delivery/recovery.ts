@@ -4,7 +4,7 @@ import { load } from 'js-yaml';
 import type { ListrTask } from 'listr2';
 import type { KubernetesObject } from '../../../constructs/platform/custom-resources';
 import { SnapshotStore } from '../../../toolkit/operate/snapshot/store';
-import { awsAccess } from '../../context';
+import { awsAccess, targetOf } from '../../context';
 import { blocksOf } from '../../drills/disaster-recovery';
 import { typeCommands } from '../../drills/type-commands';
 import { untilHealthy } from '../region/nodes';
@@ -27,7 +27,7 @@ export function recovery(apps: Applications, results: Results): ListrTask[] {
     ...snapshots(run, results),
     results.check('backup: one folder has five encrypted files, and no value', async () => {
       apps.requireOperators();
-      const store = SnapshotStore.of(run.environment);
+      const store = SnapshotStore.of(targetOf(run.environment));
       const [s3, Bucket] = [new S3Client(awsAccess(run.environment)), store.bucket];
       const Prefix = `local/${(await store.read('latest')).name}/`;
       for (const { Key } of (await s3.send(new ListObjectsV2Command({ Bucket, Prefix }))).Contents!) {

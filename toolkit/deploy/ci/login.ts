@@ -8,11 +8,12 @@ import { findProgram, runWithToken } from '../../clients/command';
 import { Child } from '../../clients/process';
 import type { VaultClient } from '../../clients/vault';
 import { vaultClient } from '../../clients/vault-connection';
+import type { Login } from '../../clients/vault-login';
 import { request } from '../../clients/web';
 import type { EnvironmentContext, Target } from '../../context';
 import type { Identity } from '../../identity';
 import type { Io } from '../../io';
-import { findLogin, type Login } from '../init/login';
+import { findLogin } from '../init/login';
 import { reachVault, type VaultRoute } from './reach-vault';
 
 /** What a job does: plan a pull request, save the plans of `main`, or apply them. */
@@ -123,7 +124,7 @@ async function vaultLogin(
   const stack = stacks.find(({ part }) => part === 'vault')!;
   const role = job === 'apply' ? 'ci-apply' : 'ci-plan';
   const jwt = stack.resources('vault_jwt_auth_backend_role').find(({ config }) => config['role_name'] === role);
-  if (!jwt || !isOnGithub(identity)) return findLogin(context.environment, stack, caller, [role]);
+  if (!jwt || !isOnGithub(identity)) return findLogin(context, stack, caller, [role]);
   const [audience] = texts(jwt.config['bound_audiences']);
   return {
     path: `auth/${new References(stack).text(jwt.config['backend'])}/login`,

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { saveCommand as save } from '../../../cli/operate/snapshot';
 import { ask } from '../../../cli/terminal/prompt';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
@@ -10,7 +11,6 @@ import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn, hasAssumed } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
-import { save } from '../../operate/snapshot/snapshot';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
 import { table } from '../../text';

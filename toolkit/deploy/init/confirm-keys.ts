@@ -1,5 +1,5 @@
-import { UserError } from '../../../constructs/user-error';
-import { confirmByTyping } from '../../ambient';
+import { confirm } from '../../confirm';
+import type { Io } from '../../io';
 import { table } from '../../text';
 import type { Holder } from './holder-keys';
 
@@ -9,10 +9,12 @@ export function keyTable(holders: readonly Holder[]): string {
 }
 
 /** @param purpose Completes "do you want to …". @throws UserError if the name of the environment is not typed. */
-export async function confirmKeys(name: string, threshold: number, purpose: string): Promise<void> {
-  if (!process.stdin.isTTY) {
-    throw new UserError('There is no terminal to confirm at. Compare the fingerprints first, and then add --yes.');
-  }
-  console.error(`${threshold} of these holders can generate a root token. Compare each fingerprint with its holder.`);
-  await confirmByTyping(`Are all correct, and do you want to ${purpose}?`, name, 'changed');
+export async function confirmKeys(io: Io, name: string, threshold: number, purpose: string): Promise<void> {
+  io.info(`${threshold} of these holders can generate a root token. Compare each fingerprint with its holder.`);
+  await confirm(io, {
+    question: `Are all correct, and do you want to ${purpose}?`,
+    word: name,
+    action: 'changed',
+    withoutTerminal: 'There is no terminal to confirm at. Compare the fingerprints first, and then add --yes.',
+  });
 }

@@ -1,9 +1,9 @@
-import { DeleteObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../../config/environment';
+import { DeleteObjectCommand, PutObjectCommand } from '@aws-sdk/client-s3';
 import { UserError } from '../../../constructs/user-error';
 import { stateBucket, stateKey } from '../../../stacks/names';
-import { ambient } from '../../ambient';
-import { awsAccess, awsRefusal } from '../../clients/aws';
+import { awsRefusal } from '../../clients/aws';
+import { bucketClient } from '../../clients/bucket';
+import type { Target } from '../../context';
 import { stateEncryption, storedState, urlOf, writeState } from '../../terraform/state-store';
 import { counted } from '../../text';
 
@@ -12,8 +12,9 @@ import { counted } from '../../text';
  *
  * @throws UserError if the caller cannot, or the state is locked.
  */
-export async function proveState(environment: Environment, stack: string): Promise<void> {
-  const s3 = new S3Client(awsAccess(ambient(environment)));
+export async function proveState(target: Target, stack: string): Promise<void> {
+  const { environment } = target;
+  const s3 = bucketClient(target);
   const lock = { Bucket: stateBucket(environment), Key: `${stateKey(environment, stack)}.tflock` };
   const put = new PutObjectCommand({
     ...lock,
@@ -45,18 +46,18 @@ export async function proveState(environment: Environment, stack: string): Promi
  * @throws UserError if the state has resources.
  */
 export async function refuseForeignState(
-  environment: Environment,
+  target: Target,
   stack: string,
   startOver = false,
 ): Promise<() => Promise<void>> {
-  const { state } = await storedState(ambient(environment), stack);
+  const { state } = await storedState(target, stack);
   if (!state || state.resources.length === 0) return async () => {};
   if (!startOver) {
     throw new UserError(
-      `Vault is new, but its state ${urlOf(environment, stack)} has ${counted(state.resources.length, 'resource')}. If they belong to a ` +
+      `Vault is new, but its state ${urlOf(target.environment, stack)} has ${counted(state.resources.length, 'resource')}. If they belong to a ` +
         'Vault that no longer exists, add --start-over, which empties the state. Otherwise, find out who wrote it.',
     );
   }
   const empty = { ...state, serial: state.serial + 1, outputs: {}, resources: [], check_results: null };
-  return () => writeState(ambient(environment), stack, { Body: JSON.stringify(empty) });
+  return () => writeState(target, stack, { Body: JSON.stringify(empty) });
 }

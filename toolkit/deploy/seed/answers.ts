@@ -1,7 +1,7 @@
-import { askHidden } from '../../../cli/terminal/prompt';
 import { UserError } from '../../../constructs/user-error';
 import type { KvFields } from '../../../constructs/vault/engines/kv-field';
 import { shownKey } from '../../input/read-entries';
+import type { Io } from '../../io';
 import { askedFields, type Values } from '../../operate/secrets/secrets';
 import type { Given } from './given';
 
@@ -62,10 +62,10 @@ function damageOf(value: string): string | undefined {
  *
  * @param empty What an empty answer does: completes "press Enter to …".
  */
-export async function askValue(path: string, field: string, empty: string): Promise<string> {
+export async function askValue(io: Io, path: string, field: string, empty: string): Promise<string> {
   const fromFile = `give a file: --secret ${path} --value-file ${field}=<file>`;
   for (;;) {
-    const value = await askHidden(`${path} ${field} (hidden; press Enter to ${empty}): `, {
+    const value = await io.askHidden(`${path} ${field} (hidden; press Enter to ${empty}): `, {
       pem: true,
       otherwise: `Enter it again, or ${fromFile}`,
     });
@@ -75,19 +75,20 @@ export async function askValue(path: string, field: string, empty: string): Prom
         : `begins or ends with a blank. Enter it without, or ${fromFile}`;
     const damage = value && (blanks ?? damageOf(value));
     if (!damage) return value;
-    console.error(`The value ${damage}`);
+    io.info(`The value ${damage}`);
   }
 }
 
 /** Asks for the values of secrets. An empty answer skips the secret. */
 export async function askAnswers(
+  io: Io,
   secrets: readonly { readonly path: string; readonly fields: KvFields }[],
 ): Promise<Answers> {
   const answers = new Map<string, Values>();
   for (const { path, fields } of secrets) {
     const values: Record<string, string> = {};
     for (const field of askedFields(fields)) {
-      values[field] = await askValue(path, field, 'skip');
+      values[field] = await askValue(io, path, field, 'skip');
       if (values[field] === '') break;
     }
     if (!Object.values(values).includes('')) answers.set(path, values);

@@ -1,7 +1,15 @@
 import { basename } from 'node:path';
 import { UserError } from '../../../constructs/user-error';
 import { type Entry, mistakeAt, readEntries, shownKey } from '../../input/read-entries';
-import { type Input, type Limit, MiB, readFileInput, readStandardInput, textOf } from '../../input/read-input';
+import {
+  type Input,
+  type Limit,
+  MiB,
+  readFileInput,
+  readStandardInput,
+  type Stream,
+  textOf,
+} from '../../input/read-input';
 import { isDotenv, readDotenv } from './dotenv';
 
 const answersLimit: Limit = { bytes: 2 * MiB, of: 'the values of secrets' };
@@ -10,7 +18,8 @@ const valueLimit: Limit = { bytes: MiB, of: 'a value' };
 
 /** Options of `seed` that give values. */
 export interface Sources {
-  readonly fromStdin?: boolean;
+  /** Standard input, if it has the values. */
+  readonly stdin?: Stream;
   readonly from?: string;
   /** Each is `<field>=<file>`. */
   readonly valueFile?: readonly string[];
@@ -41,14 +50,13 @@ export interface Given {
  * @throws UserError whose message contains no values.
  */
 export async function readGiven(
-  { fromStdin, from, valueFile = [] }: Sources,
+  { stdin, from, valueFile = [] }: Sources,
   only: string | undefined,
 ): Promise<readonly Given[] | undefined> {
-  if (fromStdin && from !== undefined) throw new UserError('Use either --from or --from-stdin.');
+  if (stdin && from !== undefined) throw new UserError('Use either --from or --from-stdin.');
   if (valueFile.length > 0 && !only) throw new UserError('--value-file needs one --secret <mount>/<path>.');
-  if (fromStdin && process.stdin.isTTY) console.error('Reading standard input. End it with ctrl-D.');
   const file = from === undefined ? undefined : readFileInput(from, answersLimit);
-  const input = fromStdin ? await readStandardInput(answersLimit) : file;
+  const input = stdin ? await readStandardInput(answersLimit, stdin) : file;
   const given = input && parseGiven(input, only, from);
   if (!only || valueFile.length === 0) return given;
   const values = [...(given?.find(({ path }) => path === only)?.values ?? []), ...valueFile.map(readValueFile)];

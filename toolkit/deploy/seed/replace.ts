@@ -1,6 +1,7 @@
 import { UserError } from '../../../constructs/user-error';
 import type { VaultClient } from '../../clients/vault';
 import { shownKey } from '../../input/read-entries';
+import type { Io } from '../../io';
 import { askedFields, generateValues, type Outcome, outcomesOf, type Values } from '../../operate/secrets/secrets';
 import { askValue, listed, valuesFor } from './answers';
 import type { Given } from './given';
@@ -16,6 +17,7 @@ export interface Replacement {
 
 /** Replaces fields of a secret that has values, and keeps its other fields. Writes all fields of a deleted secret. Reads no value. */
 export async function replaceValues(
+  io: Io,
   vault: VaultClient,
   seedable: Seedable,
   replacement: Replacement,
@@ -34,7 +36,7 @@ export async function replaceValues(
     const fields = listed(Object.keys(stored.fields));
     throw new UserError(`--replace: ${shownKey(unknown)} is not a field of '${path}'. It has ${fields}.`);
   }
-  const values = await enteredValues(path, stored, replacement);
+  const values = await enteredValues(io, path, stored, replacement);
   const generated = Object.entries(stored.fields).filter(
     ([field, source]) => source !== 'asked' && (stored.isGone || named.includes(field) || source === 'written-at'),
   );
@@ -50,7 +52,12 @@ export async function replaceValues(
 }
 
 /** In a dry run, the fields that would be asked for are empty. */
-async function enteredValues(path: string, stored: Stored, { named, given, dryRun }: Replacement): Promise<Values> {
+async function enteredValues(
+  io: Io,
+  path: string,
+  stored: Stored,
+  { named, given, dryRun }: Replacement,
+): Promise<Values> {
   const asked = askedFields(stored.fields);
   const needed = asked.filter((field) => stored.together || named?.includes(field));
   if (given) {
@@ -64,13 +71,13 @@ async function enteredValues(path: string, stored: Stored, { named, given, dryRu
     throw new UserError(`seed generates all fields of '${path}'. Name those to generate again: --replace ${all}`);
   }
   const wanted = named ? needed : asked;
-  if (wanted.length > 0 && !dryRun && !process.stdin.isTTY) {
+  if (wanted.length > 0 && !dryRun && !io.isInteractive) {
     throw new UserError(`There is no terminal to ask for ${listed(wanted)}. Use --from, --from-stdin or --value-file.`);
   }
   const values: Record<string, string> = {};
   for (const field of wanted) {
     const isNeeded = needed.includes(field);
-    const value = dryRun ? '' : await askValue(path, field, isNeeded ? 'stop' : 'keep the value');
+    const value = dryRun ? '' : await askValue(io, path, field, isNeeded ? 'stop' : 'keep the value');
     if (value || dryRun) values[field] = value;
     else if (isNeeded) throw new UserError(`'${field}' got no value. Nothing was written.`);
   }

@@ -1,54 +1,51 @@
 import { UserError } from '../../../constructs/user-error';
-import { synthesizeOne } from '../../../synth/synthesize';
 import type { VaultClient } from '../../clients/vault';
-import { connect } from '../../clients/vault-connection';
+import { connectToVault } from '../../clients/vault-connection';
+import type { EnvironmentContext } from '../../context';
 import { shownKey } from '../../input/read-entries';
+import type { Io } from '../../io';
 import { reasons } from '../../operate/secrets/secret-status';
-import {
-  askedFields,
-  generateValues,
-  namedSecrets,
-  type Outcome,
-  outcomesOf,
-  printOutcomes,
-} from '../../operate/secrets/secrets';
+import { askedFields, generateValues, namedSecrets, type Outcome, outcomesOf } from '../../operate/secrets/secrets';
 import { counted } from '../../text';
 import { type Answers, askAnswers, listed, valuesFor } from './answers';
 import { type Given, readGiven, type Sources } from './given';
 import { replaceValues } from './replace';
 import { type Missing, type Seedable, seedablesOf } from './seedables';
 
-interface SeedOptions extends Sources {
+export interface SeedOptions {
   readonly secret?: readonly string[];
   /** Fields to replace, or true for those that get a value. */
   readonly replace?: readonly string[] | true;
   readonly dryRun?: boolean;
-  readonly json?: boolean;
+  /** Values from {@link readSeedInput}. @default - a person is asked, if there is one */
+  readonly input?: readonly Given[] | undefined;
 }
 
 type Waiting = Seedable & Missing;
 
-export async function seed(environment: string, options: SeedOptions): Promise<void> {
-  const { secret: paths, replace, dryRun, json } = options;
-  const only = paths?.length === 1 ? paths[0] : undefined;
-  if (replace && !only) throw new UserError('--replace needs one --secret <mount>/<path>.');
-  const input = await beforeWriting(() => readGiven(options, only));
-  const { stacks } = synthesizeOne(environment);
+/** Writes the first values of secrets, or replaces values of one secret. */
+export async function seed(
+  context: EnvironmentContext,
+  options: SeedOptions,
+): Promise<{ readonly outcomes: readonly Outcome[] }> {
+  const { stacks, io } = context;
+  const environment = context.environment.name;
+  const { secret: paths, input, replace, dryRun } = options;
+  const only = onlySecret(options);
   const declared = seedablesOf(stacks);
   const seedables = namedSecrets(environment, declared, paths);
-  const given = input && (await beforeWriting(() => givenFor(seedables, declared, input)));
-  const { address, vault } = await connect(stacks);
-  console.error(`Reading the secrets of ${environment} from Vault at ${address}`);
+  const given = input && (await beforeWriting(() => givenFor(io, seedables, declared, input)));
+  const { address, vault } = await connectToVault(context);
+  io.info(`Reading the secrets of ${environment} from Vault at ${address}`);
   if (replace) {
     if (given?.size === 0) throw new UserError(`The input has no values for '${only}'. Nothing was written.`);
     const named = replace === true ? undefined : replace;
-    printOutcomes(await replaceValues(vault, seedables[0]!, { named, given: given?.get(only!), dryRun }), json);
-    return;
+    return { outcomes: await replaceValues(io, vault, seedables[0]!, { named, given: given?.get(only!), dryRun }) };
   }
   const { waiting, settled } = await findWaiting(vault, seedables);
   const answers = given
     ? await beforeWriting(() => answersFor(waiting, given))
-    : await askAnswers(process.stdin.isTTY && !dryRun ? waiting : []);
+    : await askAnswers(io, io.isInteractive && !dryRun ? waiting : []);
   const outcomes = dryRun ? waiting.map((one) => planned(one, answers)) : await seedWaiting(vault, waiting, answers);
   const unused = `given values were not written. To replace a value: npx strongroom seed ${environment} --secret <path> --replace`;
   const hasUnused = ({ path, state }: Outcome) => {
@@ -58,7 +55,19 @@ export async function seed(environment: string, options: SeedOptions): Promise<v
   };
   const explained = (one: Outcome) =>
     hasUnused(one) ? { ...one, ...reasons(one.reason, one.state === 'existed' ? unused : `Other ${unused}`) } : one;
-  printOutcomes([...settled, ...outcomes].map(explained), json);
+  return { outcomes: [...settled, ...outcomes].map(explained) };
+}
+
+/** Reads the values for {@link seed}. Needs neither a project nor Vault. @returns undefined if no source is named */
+export function readSeedInput(options: SeedOptions & Sources): Promise<readonly Given[] | undefined> {
+  const only = onlySecret(options);
+  return beforeWriting(() => readGiven(options, only));
+}
+
+function onlySecret({ secret: paths, replace }: SeedOptions): string | undefined {
+  const only = paths?.length === 1 ? paths[0] : undefined;
+  if (replace && !only) throw new UserError('--replace needs one --secret <mount>/<path>.');
+  return only;
 }
 
 /** Adds to a mistake in the input that it had no effect. */
@@ -71,13 +80,13 @@ async function beforeWriting<Result>(work: () => Result | Promise<Result>): Prom
 }
 
 /** The values for the selected secrets, by path. @throws UserError if there are values for an unknown secret. */
-function givenFor(selected: readonly Seedable[], declared: readonly Seedable[], input: readonly Given[]) {
+function givenFor(io: Io, selected: readonly Seedable[], declared: readonly Seedable[], input: readonly Given[]) {
   const [all, wanted] = [declared, selected].map((secrets) => new Set(secrets.map(({ path }) => path)));
   const unknown = input.find(({ path }) => !all!.has(path));
   if (unknown) throw new UserError(`${unknown.place}: no stack declares ${shownKey(unknown.path)}.`);
   const given = new Map(input.filter(({ path }) => wanted!.has(path)).map((one) => [one.path, one]));
   const others = input.length - given.size;
-  if (others > 0) console.error(`Ignoring the values of ${counted(others, 'secret')} that --secret does not name`);
+  if (others > 0) io.info(`Ignoring the values of ${counted(others, 'secret')} that --secret does not name`);
   return given;
 }
 

@@ -1,63 +1,62 @@
 import { armor, decrypt, decryptKey, enums, readMessage } from 'openpgp';
-import { askHidden } from '../../../cli/terminal/prompt';
+import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { recoveryShareName } from '../../../stacks/names';
-import { synthesizeOne } from '../../../synth/synthesize';
-import { ambient } from '../../ambient';
 import { awsAccessAs } from '../../clients/aws';
+import type { Caller, Target } from '../../context';
 import { sha256 } from '../../deploy/init/ceremony';
 import { keyLimit, keysIn } from '../../deploy/init/openpgp-keys';
 import { ShareStore } from '../../deploy/init/share-store';
-import { type Input, KiB, readFileInput, readStandardInput, textOf } from '../../input/read-input';
+import { type Input, readFileInput, textOf } from '../../input/read-input';
 import { ownerHasShares, requireOwnVault } from '../../own-vault';
 import { checkShare } from '../root/share-attempt';
 
-interface VerifyOptions {
+export interface StoredShareOptions {
   readonly holder: string;
-  readonly key?: string;
-  readonly ciphertext?: boolean;
-  readonly shareFromStdin?: boolean;
   /** Use the share of a rotation that is not complete. */
   readonly new?: boolean;
 }
 
-export async function verify(name: string, options: VerifyOptions): Promise<void> {
-  const { holder, key, ciphertext, shareFromStdin } = options;
-  if ([key, ciphertext, shareFromStdin].filter(Boolean).length !== 1) {
-    throw new UserError('Use exactly one of --key <file>, --ciphertext and --share-from-stdin.');
-  }
-  const share = shareFromStdin ? await readStandardInput({ bytes: 64 * KiB, of: 'a recovery share' }) : undefined;
-  const privateKey = key ? readFileInput(key, keyLimit) : undefined;
-  const { environment } = synthesizeOne(name);
-  requireOwnVault(environment, ownerHasShares);
-  const holders = environment.recovery?.holders ?? {};
-  const found = holders[holder];
-  if (!found) {
-    const names = Object.keys(holders).join(', ');
-    throw new UserError(
-      `${name} has no holder '${holder}'. ${names ? `Use one of ${names}.` : 'It has no holders at all.'}`,
-    );
-  }
-  if (share) {
-    checkShare(textOf(share));
-    console.log(`The input is a recovery share. gpg has decrypted it, so it is the one of '${holder}'.`);
-    return;
-  }
-  const secret = recoveryShareName(name, holder);
-  const store = new ShareStore(awsAccessAs(ambient(environment), found.readerRoleArn));
-  const stored = await store.read(secret, options.new ? 'AWSPENDING' : 'AWSCURRENT');
-  if (sha256(stored.ciphertext) !== stored.version) {
-    throw new UserError(`The secret ${secret} was changed: it does not have the share that strongroom wrote.`);
-  }
-  if (!privateKey) {
-    const bytes = new Uint8Array(Buffer.from(stored.ciphertext, 'base64'));
-    // With the checksum that old versions of gpg require.
-    process.stdout.write(armor(enums.armor.message, bytes, undefined, undefined, undefined, true));
-    return;
-  }
-  const askPassphrase = () => askHidden(`Passphrase of ${key} (hidden): `);
-  await checkDecryption(stored.ciphertext, privateKey, found.fingerprint, askPassphrase);
-  console.log(`The secret ${secret} has the share that strongroom wrote, and this key decrypts it.`);
+export interface EncryptedShare {
+  /** Name of its secret in Secrets Manager. */
+  readonly secret: string;
+  /** In Base64. */
+  readonly ciphertext: string;
+}
+
+/** Reads a holder's share with the holder's IAM role. @throws UserError if the share was changed. */
+export async function readShare(target: Target, options: StoredShareOptions): Promise<EncryptedShare> {
+  const { readerRoleArn } = holderNamed(target.environment, options.holder);
+  const secret = recoveryShareName(target.environment.name, options.holder);
+  const store = new ShareStore(awsAccessAs(target, readerRoleArn));
+  const { ciphertext, version } = await store.read(secret, options.new ? 'AWSPENDING' : 'AWSCURRENT');
+  if (sha256(ciphertext) === version) return { secret, ciphertext };
+  throw new UserError(`The secret ${secret} was changed: it does not have the share that strongroom wrote.`);
+}
+
+/** Returns a share as input for gpg, with the checksum that its old versions require. */
+export function armored({ ciphertext }: EncryptedShare): string {
+  const bytes = new Uint8Array(Buffer.from(ciphertext, 'base64'));
+  return armor(enums.armor.message, bytes, undefined, undefined, undefined, true);
+}
+
+/** Proves that the private key in the file `key` decrypts a holder's share. */
+export async function verifyShare(
+  context: Caller & Target,
+  options: StoredShareOptions & { readonly key: string },
+): Promise<EncryptedShare> {
+  const privateKey = readFileInput(options.key, keyLimit);
+  const { fingerprint } = holderNamed(context.environment, options.holder);
+  const share = await readShare(context, options);
+  const askPassphrase = () => context.io.askHidden(`Passphrase of ${options.key} (hidden): `);
+  await checkDecryption(share.ciphertext, privateKey, fingerprint, askPassphrase);
+  return share;
+}
+
+/** @throws UserError unless the holder exists, and the input has the form of a share. */
+export function checkDecryptedShare({ environment }: Target, holder: string, share: Input): void {
+  holderNamed(environment, holder);
+  checkShare(textOf(share));
 }
 
 /**
@@ -94,4 +93,14 @@ export async function checkDecryption(
     throw new UserError(`The key ${actual} cannot decrypt the share, which is encrypted for ${recipients.join(', ')}.`);
   });
   checkShare(String(data));
+}
+
+function holderNamed(environment: Environment, name: string): NonNullable<Environment['recovery']>['holders'][string] {
+  requireOwnVault(environment, ownerHasShares);
+  const holders = environment.recovery?.holders ?? {};
+  if (Object.hasOwn(holders, name)) return holders[name]!;
+  const names = Object.keys(holders).join(', ');
+  throw new UserError(
+    `${environment.name} has no holder '${name}'. ${names ? `Use one of ${names}.` : 'It has no holders at all.'}`,
+  );
 }

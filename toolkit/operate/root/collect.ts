@@ -1,4 +1,4 @@
-import { askHidden } from '../../../cli/terminal/prompt';
+import type { Io } from '../../io';
 import { keepRenewing } from './renewal';
 import type { Progress, ShareAttempt } from './share-attempt';
 
@@ -10,17 +10,19 @@ import type { Progress, ShareAttempt } from './share-attempt';
  * @param decode Takes the encoded token of the last holder, and throws for another text. @default - the attempt has no such result
  * @returns Vault's answer to the last share. Undefined if the attempt has ended elsewhere.
  */
-export async function collect(attempt: ShareAttempt, command: string, decode?: (encoded: string) => void) {
+export async function collect(io: Io, attempt: ShareAttempt, command: string, decode?: (encoded: string) => void) {
   const { nonce, vault } = attempt;
   const login = vault.hasToken ? ' --holder <name>' : '';
-  console.error(`Attempt ${nonce}. Other holders run: npx strongroom ${command} --share ${nonce}${login}`);
+  io.info(`Attempt ${nonce}. Other holders run: npx strongroom ${command} --share ${nonce}${login}`);
   let renewal = keepRenewing(vault);
   try {
     for (;;) {
       const progress: Progress | Error | undefined = await attempt.progress().catch((error: Error) => error);
       if (!progress) return undefined;
       const isCutOff = progress instanceof Error;
-      const answer = (await askHidden(isCutOff ? howToGoOn(progress, Boolean(decode)) : askForShare(progress))).trim();
+      const answer = (
+        await io.askHidden(isCutOff ? howToGoOn(io, progress, Boolean(decode)) : askForShare(progress))
+      ).trim();
       if (!answer) continue;
       try {
         if (isCutOff && /^hv[sb]\.[\w.-]+$/.test(answer)) {
@@ -29,14 +31,14 @@ export async function collect(attempt: ShareAttempt, command: string, decode?: (
           renewal = keepRenewing(vault);
         } else if (isCutOff) {
           if (decode) return void decode(answer);
-          console.error('This is not a Vault token.');
+          io.info('This is not a Vault token.');
         } else {
           const { last } = await attempt.give(answer);
           if (last) return last;
         }
       } catch (error) {
         // The attempt goes on, because it has the shares of other holders.
-        console.error((error as Error).message);
+        io.info((error as Error).message);
       }
     }
   } finally {
@@ -48,9 +50,9 @@ function askForShare({ given, needed }: Progress): string {
   return `${given} of ${needed} shares. Type one (hidden), or press Enter to refresh: `;
 }
 
-function howToGoOn({ message, cause }: Error, canDecode: boolean): string {
+function howToGoOn(io: Io, { message, cause }: Error, canDecode: boolean): string {
   const isExpired = (cause as { readonly status?: number } | undefined)?.status === 403;
-  console.error(
+  io.info(
     isExpired
       ? 'Vault no longer accepts your token. Keep this command running, and log in again at another terminal.'
       : `The attempt cannot be read: ${message}. Keep this command running, and check the connection to Vault.`,

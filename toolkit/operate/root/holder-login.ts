@@ -1,24 +1,27 @@
-import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { shareHolderName } from '../../../policies/names';
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { ambient } from '../../ambient';
 import { awsAccessAs } from '../../clients/aws';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
-import { loginAs } from '../../deploy/init/login';
+import { checkUnsealed, type VaultTarget, vaultClient, withStoredToken } from '../../clients/vault-connection';
+import { loginAs } from '../../clients/vault-login';
+import type { Target } from '../../context';
+import { ownerHasShares, requireOwnVault } from '../../own-vault';
 
-/** The options of a command with which a holder gives a share. */
 export interface ShareOptions {
-  /** Nonce of the attempt that gets a share. */
-  readonly share?: string;
-  /** Name of the holder whose IAM role logs in. @default - the token in VAULT_TOKEN is used */
-  readonly holder?: string;
+  /** Nonce of the attempt that gets the share. */
+  readonly nonce: string;
+  /** Name of the holder whose IAM role logs in. @default - the caller's token is used */
+  readonly holder?: string | undefined;
 }
 
-/** @throws UserError if the options name a holder, but no attempt. */
-export function checkShareOptions({ share, holder }: ShareOptions): void {
-  if (!holder || share) return;
-  throw new UserError('--holder logs in to give a share. Add --share <nonce>, or leave it out to start an attempt.');
+/** Connects with the login of a holder, or with the caller's token if there is one: Vault requires a token from 2.0 on. */
+export async function connectForShares(context: Target & VaultTarget, holder?: string): Promise<VaultClient> {
+  requireOwnVault(context.environment, ownerHasShares);
+  const identity = holder ? context.identity : await withStoredToken(context);
+  const { vault } = vaultClient({ ...context, identity });
+  await checkUnsealed(vault);
+  if (holder) await logInAsHolder(context, vault, holder);
+  return vault;
 }
 
 /**
@@ -26,12 +29,8 @@ export function checkShareOptions({ share, holder }: ShareOptions): void {
  *
  * @throws UserError if there is no such holder, or if AWS or Vault refuses.
  */
-export async function logInAsHolder(
-  environment: Environment,
-  stacks: readonly SynthesizedStack[],
-  vault: VaultClient,
-  holder: string,
-): Promise<void> {
+async function logInAsHolder(context: Target & VaultTarget, vault: VaultClient, holder: string): Promise<void> {
+  const { environment, stacks } = context;
   const { name, recovery } = environment;
   const holders = new Map(Object.entries(recovery?.holders ?? {}));
   const { readerRoleArn } = holders.get(holder) ?? {};
@@ -41,7 +40,7 @@ export async function logInAsHolder(
     );
   }
   const stack = stacks.find(({ part }) => part === 'vault')!;
-  const { path, role, credentials } = loginAs(stack, shareHolderName, awsAccessAs(ambient(environment), readerRoleArn));
+  const { path, role, credentials } = loginAs(stack, shareHolderName, awsAccessAs(context, readerRoleArn));
   const body = { role, ...(await credentials()) };
   const { auth } = await vault.expect('POST', path, { token: '', body, seconds: 30 }).catch((error) => {
     if (!(error instanceof VaultRefusal)) throw error;

@@ -1,6 +1,6 @@
-import { synthesizeOne } from '../../../synth/synthesize';
 import type { VaultClient } from '../../clients/vault';
-import { connect } from '../../clients/vault-connection';
+import { connectToVault } from '../../clients/vault-connection';
+import type { EnvironmentContext } from '../../context';
 import { reasons } from './secret-status';
 import {
   askedFields,
@@ -10,28 +10,30 @@ import {
   namedSecrets,
   type Outcome,
   outcomesOf,
-  printOutcomes,
   readStatus,
   writeVersion,
 } from './secrets';
 
-interface RotateOptions {
+export interface RotateOptions {
+  /** Paths of the secrets. @default - all */
   readonly secret?: readonly string[];
-  readonly json?: boolean;
+}
+
+export interface RotateResult {
+  readonly outcomes: readonly Outcome[];
+  /** Paths of the secrets that are due, and that only a person can renew. */
+  readonly needingPerson: readonly string[];
 }
 
 const needsPerson = 'needs new values from a person';
 
-/** For a daily job: it fails while a secret is overdue that only a person can renew. */
-export async function rotate(environment: string, { secret: paths, json }: RotateOptions): Promise<void> {
-  const { stacks } = synthesizeOne(environment);
-  const secrets = namedSecrets(environment, declaredSecrets(stacks), paths);
-  const { vault } = await connect(stacks);
+/** Rotates the overdue secrets of an environment. */
+export async function rotate(context: EnvironmentContext, { secret: paths }: RotateOptions): Promise<RotateResult> {
+  const secrets = namedSecrets(context.environment.name, declaredSecrets(context.stacks), paths);
+  const { vault } = await connectToVault(context);
   const outcomes = await rotateOverdue(vault, secrets);
-  printOutcomes(outcomes, json);
-  if (outcomes.some(({ reason }) => reason?.includes(needsPerson))) {
-    console.error(`To enter new values: npx strongroom seed ${environment} --secret <path> --replace`);
-  }
+  const needingPerson = outcomes.filter(({ reason }) => reason?.includes(needsPerson)).map(({ path }) => path);
+  return { outcomes, needingPerson };
 }
 
 /**

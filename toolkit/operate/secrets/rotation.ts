@@ -1,13 +1,12 @@
-import { synthesizeOne } from '../../../synth/synthesize';
 import type { VaultClient } from '../../clients/vault';
-import { connect } from '../../clients/vault-connection';
-import { type DeclaredSecret, declaredSecrets, outcomesOf, printOutcomes, readStatus } from './secrets';
+import { connectToVault } from '../../clients/vault-connection';
+import type { EnvironmentContext } from '../../context';
+import { type DeclaredSecret, declaredSecrets, type Outcome, outcomesOf, readStatus } from './secrets';
 
-export async function rotation(environment: string, { json }: { readonly json?: boolean }): Promise<void> {
-  const { stacks } = synthesizeOne(environment);
-  const { vault } = await connect(stacks);
-  const ages = await readAges(vault, declaredSecrets(stacks));
-  printOutcomes(ages, json, { class: 'class', age: 'ageDays', max: 'limitDays' });
+/** Returns the age of each secret of an environment. */
+export async function rotation(context: EnvironmentContext): Promise<{ readonly outcomes: readonly Outcome[] }> {
+  const { vault } = await connectToVault(context);
+  return { outcomes: await readAges(vault, declaredSecrets(context.stacks)) };
 }
 
 /** Reads the metadata of the secrets and the names of their fields, not their values. */

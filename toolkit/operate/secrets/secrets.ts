@@ -1,10 +1,8 @@
 import { generate, isConflict } from '../../../checks/compliance/secret-state';
-import { colour } from '../../../cli/terminal/colour';
 import { UserError } from '../../../constructs/user-error';
 import type { KvFields } from '../../../constructs/vault/engines/kv-field';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
-import { counted, table } from '../../text';
 import type { DeclaredSecret, SecretStatus } from './secret-status';
 
 export { type DeclaredSecret, freshness, readStatus, type SecretStatus } from './secret-status';
@@ -48,7 +46,7 @@ export function namedSecrets<Secret extends { readonly path: string }>(
   throw new UserError(`--secret: no stack of ${environment} declares '${unknown}'. Write <mount>/<path>${example}.`);
 }
 
-function byPath(a: { readonly path: string }, b: { readonly path: string }): number {
+export function byPath(a: { readonly path: string }, b: { readonly path: string }): number {
   return a.path < b.path ? -1 : 1;
 }
 
@@ -139,37 +137,6 @@ const failures: readonly string[] = [
   'failed',
 ];
 
-/**
- * Prints outcomes, sorted by path. The program exits with 1 if one of them is a failure.
- *
- * @param columns Further columns of the table: title and property.
- */
-export function printOutcomes(
-  outcomes: readonly Outcome[],
-  json = false,
-  columns: Readonly<Record<string, keyof Outcome>> = {},
-): void {
-  const rows = [...outcomes].sort(byPath);
-  if (rows.some(({ state }) => failures.includes(state))) process.exitCode = 1;
-  if (json) {
-    console.log(JSON.stringify(rows, null, 2));
-    return;
-  }
-  const cells = rows.map((row) => [
-    row.path,
-    ...Object.values(columns).map((property) => String(row[property] ?? '-')),
-    coloured(row.state),
-  ]);
-  const reasons = rows.flatMap(({ state, reason }) => (reason ? `${coloured(state)}: ${reason}` : []));
-  const states = [...new Set(rows.map(({ state }) => state))];
-  const counts = states.map((state) => `${rows.filter((row) => row.state === state).length} ${coloured(state)}`);
-  console.log(table(['secret', ...Object.keys(columns), 'state'], cells));
-  for (const reason of new Set(reasons)) console.log(reason);
-  console.log([counted(rows.length, 'secret'), ...counts].join(', '));
-}
-
-function coloured(state: Outcome['state']): string {
-  if (failures.includes(state)) return colour.red(state);
-  if (['skipped', 'due soon', 'no value'].includes(state)) return colour.yellow(state);
-  return ['seeded', 'rotated', 'replaced'].includes(state) ? colour.green(state) : state;
+export function needsAction(state: Outcome['state']): boolean {
+  return failures.includes(state);
 }

@@ -1,30 +1,43 @@
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
-import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { unsealKeyId } from '../../../stacks/names';
-import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
 import type { Content } from '../../clients/content';
 import { type VaultClient, VaultRefusal } from '../../clients/vault';
+import type { Caller, Target } from '../../context';
+import type { Io } from '../../io';
 import { poll } from '../../poll';
 import { openSnapshot, type SnapshotFacts } from './archive';
-import { beforeRestore, type ClusterIdentity, type SnapshotStore, type StoredSnapshot } from './store';
+import {
+  beforeRestore,
+  type ClusterIdentity,
+  type ListedSnapshot,
+  type SnapshotStore,
+  type StoredSnapshot,
+} from './store';
 import { TemporaryFile } from './temporary-file';
 import { reported, reporting } from './transfer-progress';
 
+export type SavedSnapshot = SnapshotFacts & ListedSnapshot;
+
 /** Takes a snapshot of Vault, and uploads it. @param suffix Suffix of its name. */
-export async function saveSnapshot(vault: VaultClient, store: SnapshotStore, suffix = '') {
-  const archive = await transferSnapshot(vault);
-  const facts = await openSnapshot(reporting('Verified:', archive));
+export async function saveSnapshot(
+  io: Io,
+  vault: VaultClient,
+  store: SnapshotStore,
+  suffix = '',
+): Promise<SavedSnapshot> {
+  const archive = await transferSnapshot(io, vault);
+  const facts = await openSnapshot(reporting(io, 'Verified:', archive));
   return { ...facts, ...(await store.add(archive, await identityOf(vault), suffix)) };
 }
 
 /** Downloads a snapshot from Vault, or restores `archive`. */
-export async function transferSnapshot(vault: VaultClient, archive?: Content): Promise<Content> {
+export async function transferSnapshot(io: Io, vault: VaultClient, archive?: Content): Promise<Content> {
   const path = 'sys/storage/raft/snapshot';
   const transfer: Promise<Content> = archive
-    ? vault.transfer('POST', path, reporting('Sent to Vault:', archive))
-    : vault.stream('GET', path, (chunks) => TemporaryFile.of(reported('Received from Vault:', chunks)));
+    ? vault.transfer('POST', path, reporting(io, 'Sent to Vault:', archive))
+    : vault.stream('GET', path, (chunks) => TemporaryFile.of(reported(io, 'Received from Vault:', chunks)));
   return transfer.catch((error: Error) => {
     if (!(error instanceof VaultRefusal)) throw error;
     const hint = error.status === 403 ? ' The token needs the persona break-glass.' : '';
@@ -38,8 +51,7 @@ async function identityOf(vault: VaultClient): Promise<ClusterIdentity> {
   return { id, name };
 }
 
-interface RestoreProps {
-  readonly environment: Environment;
+interface RestoreProps extends Caller, Target {
   readonly vault: VaultClient;
   readonly snapshot: StoredSnapshot;
   /** Stores a snapshot of the current data. */
@@ -59,8 +71,8 @@ interface RestorePlan extends RestoreProps {
 
 /** Checks everything that a restore depends on. Changes nothing. */
 export async function planRestore(props: RestoreProps): Promise<RestorePlan> {
-  const { vault, snapshot, environment, fromOtherCluster } = props;
-  const facts = await openSnapshot(reporting('Verified:', snapshot.archive));
+  const { vault, snapshot, io, fromOtherCluster } = props;
+  const facts = await openSnapshot(reporting(io, 'Verified:', snapshot.archive));
   const identity = await identityOf(vault);
   const sameCluster = snapshot.cluster?.id === identity.id;
   if (!sameCluster && !fromOtherCluster) {
@@ -69,7 +81,7 @@ export async function planRestore(props: RestoreProps): Promise<RestorePlan> {
         'To restore it anyway, for example after the loss of a cluster, add --from-other-cluster.',
     );
   }
-  const sealKey = await checkSealKey(environment, facts);
+  const sealKey = await checkSealKey(props, facts);
   const { raft_committed_index: index } = await vault.expect('GET', 'sys/leader');
   return { ...props, facts, current: { ...identity, index }, sameCluster, sealKey };
 }
@@ -80,9 +92,10 @@ export async function planRestore(props: RestoreProps): Promise<RestorePlan> {
  *
  * @returns the alias of the key, or the ARN of an existing one.
  */
-export async function checkSealKey(environment: Environment, { sealKeys }: SnapshotFacts): Promise<string> {
+export async function checkSealKey(target: Target, { sealKeys }: SnapshotFacts): Promise<string> {
+  const { environment } = target;
   const alias = unsealKeyId(environment, environment.region);
-  const kms = new KMSClient(awsAccess(ambient(environment)));
+  const kms = new KMSClient(awsAccess(target));
   const { KeyMetadata: key } = await kms.send(new DescribeKeyCommand({ KeyId: alias })).catch((error) => {
     throw awsRefusal(`Cannot read the unseal key ${alias} in ${environment.region}`, error);
   });
@@ -100,7 +113,11 @@ export async function checkSealKey(environment: Environment, { sealKeys }: Snaps
   );
 }
 
-export function summaryOf({ name, takenAt, cluster }: StoredSnapshot, facts: SnapshotFacts, sealKey: string): string {
+export function summaryOf(
+  { name, takenAt, cluster }: Omit<StoredSnapshot, 'archive'>,
+  facts: SnapshotFacts,
+  sealKey: string,
+): string {
   return [
     `Snapshot ${name}, taken ${age(takenAt)} ago from ${described(cluster)}.`,
     `  index ${facts.index}, term ${facts.term}, ${facts.size} bytes of data, nodes ${facts.nodes.join(', ')}`,
@@ -132,17 +149,22 @@ export function nextStep({ sameCluster, environment: { vault } }: RestorePlan): 
   return `Now restart all ${vault.nodes} nodes at the same time: ${command}. Otherwise, nodes that restart later cannot join.`;
 }
 
+export interface Restored {
+  /** Name of the snapshot with the previous data. */
+  readonly savedAs: string;
+  /** Time until Vault was available again. */
+  readonly seconds: number;
+}
+
 /**
  * Saves the current data of Vault, then replaces it. Does not use Vault's forced restore, which skips the check of the unseal key.
- *
- * @returns the name of the snapshot with the previous data, and the seconds until Vault was available again.
  */
-export async function restore({ vault, snapshot, store }: RestorePlan, log: (line: string) => void) {
-  const { name: savedAs } = await saveSnapshot(vault, store, beforeRestore);
-  log(`Saved the current data as ${savedAs}`);
+export async function restore({ vault, snapshot, store, io }: RestorePlan): Promise<Restored> {
+  const { name: savedAs } = await saveSnapshot(io, vault, store, beforeRestore);
+  io.info(`Saved the current data as ${savedAs}`);
   const start = Date.now();
-  await transferSnapshot(vault, snapshot.archive);
-  log('Vault has accepted the snapshot. Waiting until it is unsealed and has a leader');
+  await transferSnapshot(io, vault, snapshot.archive);
+  io.info('Vault has accepted the snapshot. Waiting until it is unsealed and has a leader');
   // Vault seals and unseals itself shortly after its answer, so it must be available for two seconds.
   let since: number | undefined;
   const check = async () => {

@@ -1,94 +1,106 @@
-import { loadProject } from '../../../synth/load-project';
-import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { confirmByTyping } from '../../ambient';
-import { connect } from '../../clients/vault-connection';
+import { environmentNamed } from '../../../synth/synthesize';
+import { connectToVault, type VaultTarget } from '../../clients/vault-connection';
+import { confirm } from '../../confirm';
+import type { Context, Target } from '../../context';
 import { requireOwnVault } from '../../own-vault';
-import { counted, table } from '../../text';
-import { openSnapshot } from './archive';
+import { openSnapshot, type SnapshotFacts } from './archive';
 import {
-  age,
   checkSealKey,
   nextStep,
   planRestore,
+  type Restored,
   readCanary,
-  restore as replace,
+  restore,
+  type SavedSnapshot,
   saveSnapshot,
   summaryOf,
   warningFor,
 } from './restore';
-import { SnapshotStore } from './store';
+import { type ListedSnapshot, SnapshotStore, type StoredSnapshot } from './store';
 import { reporting } from './transfer-progress';
 
-interface Options {
+/** Needs no synthesis: the stacks can be empty if VAULT_ADDR is set. */
+export type SnapshotContext = Context & Target & VaultTarget;
+
+export interface SourceOptions {
+  /** Name of the environment whose snapshots are read. @default - the environment of the context */
   readonly from?: string;
-  readonly json?: boolean;
 }
 
-export async function save(name: string, { json }: Options): Promise<void> {
-  const { store } = storeFor(name);
-  const { address, vault } = await connect(stacksWithAddress(name));
-  console.error(`Saving a snapshot of Vault at ${address} to s3://${store.bucket}/`);
-  const saved = await saveSnapshot(vault, store);
-  console.log(json ? JSON.stringify(saved, null, 2) : `Saved as ${saved.name}: ${saved.size} bytes of data`);
+interface SnapshotOptions extends SourceOptions {
+  /** Name of a snapshot, or `latest`. */
+  readonly name: string;
 }
 
-export async function list(name: string, { from, json }: Options): Promise<void> {
-  const snapshots = await storeFor(name, from).store.list();
-  const rows = snapshots.map(({ name, takenAt, bytes }) => [name, age(takenAt), bytes]);
-  const lines = [
-    ...(rows.length > 0 ? [table(['snapshot', 'age', 'bytes'], rows)] : []),
-    counted(rows.length, 'snapshot'),
-  ];
-  console.log(json ? JSON.stringify(snapshots, null, 2) : lines.join('\n'));
-}
-
-export async function verify(name: string, wanted: string, { from, json }: Options): Promise<void> {
-  const { environment, store } = storeFor(name, from);
-  console.error(`Downloading ${wanted} from s3://${store.bucket}/`);
-  const snapshot = await store.read(wanted);
-  const facts = await openSnapshot(reporting('Verified:', snapshot.archive));
-  const sealKey = await checkSealKey(environment, facts);
-  const report = { ...snapshot, archive: undefined, ...facts, sealKey };
-  console.log(json ? JSON.stringify(report, null, 2) : summaryOf(snapshot, facts, sealKey));
-}
-
-interface RestoreOptions extends Options {
+export interface RestoreOptions extends SnapshotOptions {
   readonly fromOtherCluster?: boolean;
-  readonly canary?: string;
 }
 
-export async function restore(name: string, wanted: string, options: RestoreOptions): Promise<void> {
-  const { from, fromOtherCluster = false, canary } = options;
-  const { environment, store: source } = storeFor(name, from);
-  const stacks = stacksWithAddress(name);
-  const { address, vault } = await connect(stacks);
-  console.error(`Downloading ${wanted} from s3://${source.bucket}/, to restore it to Vault at ${address}`);
-  const snapshot = await source.read(wanted);
-  const store = SnapshotStore.of(environment);
-  const plan = await planRestore({ environment, vault, snapshot, store, fromOtherCluster });
-  console.error(`${summaryOf(snapshot, plan.facts, plan.sealKey)}\n${warningFor(plan)}`);
-  await confirmByTyping('Replace all data of Vault?', 'RESTORE', 'changed');
-  const { savedAs, seconds } = await replace(plan, (line) => console.error(line));
-  console.log(`Vault was available again after ${seconds.toFixed(1)} s. Its previous data is saved as ${savedAs}.`);
-  const step = nextStep(plan);
-  if (step) console.log(step);
-  if (!canary) return;
-  const { VAULT_TOKEN_RESTORED: token, ...variables } = process.env;
-  const restored = await connect(stacks, { ...variables, ...(token && { VAULT_TOKEN: token }) });
-  await readCanary(restored.vault, canary);
-  console.log(`The canary ${canary} was read.`);
+export interface VerifiedSnapshot extends Omit<StoredSnapshot, 'archive'>, SnapshotFacts {
+  /** Alias or ARN of the KMS key that unseals it. */
+  readonly sealKey: string;
 }
 
-/** A synthesis takes time and memory, and only provides the address of Vault. */
-function stacksWithAddress(name: string): readonly SynthesizedStack[] {
-  return process.env['VAULT_ADDR'] ? [] : synthesizeOne(name).stacks;
+export interface RestoreResult extends Restored {
+  /** What the user must do now, after a restore from another cluster. */
+  readonly nextStep: string | undefined;
 }
 
-function storeFor(name: string, from = name) {
-  const environments = loadProject().environments;
-  const environment = environmentNamed(environments, name);
-  const source = environmentNamed(environments, from);
-  for (const one of [environment, source]) requireOwnVault(one, 'Its owner saves and restores its snapshots.');
-  return { environment, store: SnapshotStore.of(source, environment) };
+export async function takeSnapshot(context: SnapshotContext): Promise<SavedSnapshot> {
+  const store = storeFor(context);
+  const { address, vault } = await connectToVault(context);
+  context.io.info(`Saving a snapshot of Vault at ${address} to s3://${store.bucket}/`);
+  return saveSnapshot(context.io, vault, store);
+}
+
+/** Newest first. */
+export async function listSnapshots(
+  context: Context & Target,
+  { from }: SourceOptions,
+): Promise<readonly ListedSnapshot[]> {
+  return storeFor(context, from).list();
+}
+
+/** Checks the checksums of a snapshot, and that the environment can unseal it. */
+export async function verifySnapshot(
+  context: Context & Target,
+  { name, from }: SnapshotOptions,
+): Promise<VerifiedSnapshot> {
+  const store = storeFor(context, from);
+  context.io.info(`Downloading ${name} from s3://${store.bucket}/`);
+  const { archive, ...snapshot } = await store.read(name);
+  const facts = await openSnapshot(reporting(context.io, 'Verified:', archive));
+  return { ...snapshot, ...facts, sealKey: await checkSealKey(context, facts) };
+}
+
+/** Replaces all data of Vault, after a confirmation. A pipe can give the confirmation, because no option skips it. */
+export async function restoreSnapshot(context: SnapshotContext, options: RestoreOptions): Promise<RestoreResult> {
+  const { io } = context;
+  const { name, from, fromOtherCluster = false } = options;
+  const source = storeFor(context, from);
+  const { address, vault } = await connectToVault(context);
+  io.info(`Downloading ${name} from s3://${source.bucket}/, to restore it to Vault at ${address}`);
+  const snapshot = await source.read(name);
+  const plan = await planRestore({ ...context, vault, snapshot, store: storeFor(context), fromOtherCluster });
+  io.info(`${summaryOf(snapshot, plan.facts, plan.sealKey)}\n${warningFor(plan)}`);
+  await confirm(io, { question: 'Replace all data of Vault?', word: 'RESTORE', action: 'changed' });
+  return { ...(await restore(plan)), nextStep: nextStep(plan) };
+}
+
+/** Reads a secret after a restore, with VAULT_TOKEN_RESTORED if that is set. */
+export async function checkCanary({ identity, stacks }: VaultTarget, path: string): Promise<void> {
+  const { VAULT_TOKEN_RESTORED: token } = identity.variables;
+  const { vault } = await connectToVault({
+    identity: token ? identity.with({ VAULT_TOKEN: token }) : identity,
+    stacks,
+  });
+  await readCanary(vault, path);
+}
+
+function storeFor(context: Context & Target, from?: string): SnapshotStore {
+  const source = from === undefined ? context.environment : environmentNamed(context.project.environments, from);
+  for (const environment of [context.environment, source]) {
+    requireOwnVault(environment, 'Its owner saves and restores its snapshots.');
+  }
+  return SnapshotStore.of(context, source);
 }

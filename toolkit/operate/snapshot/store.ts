@@ -6,16 +6,18 @@ import {
   PutObjectCommand,
   type PutObjectCommandInput,
   paginateListObjectsV2,
-  S3Client,
+  type S3Client,
   type S3ServiceException,
 } from '@aws-sdk/client-s3';
 import { pauseAfter } from '../../../checks/retries';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { snapshotBucket } from '../../../stacks/names';
-import { ambient } from '../../ambient';
-import { awsAccess, awsRefusal } from '../../clients/aws';
+import { awsRefusal } from '../../clients/aws';
+import { bucketClient } from '../../clients/bucket';
 import { type Content, chunksOf } from '../../clients/content';
+import type { Caller, Target } from '../../context';
+import type { Io } from '../../io';
 import { TemporaryFile } from './temporary-file';
 import { reported } from './transfer-progress';
 
@@ -48,15 +50,17 @@ export class SnapshotStore {
     private readonly s3: S3Client,
     readonly bucket: string,
     private readonly environment: string,
+    private readonly io: Io | undefined,
   ) {}
 
   /**
-   * @param owner Environment whose snapshots these are.
-   * @param reader Environment that needs them. It reads copies in its own region. After a recovery, it reads the snapshots of its replica
-   *   environment in their region. @default - the owner
+   * @param target The environment that needs the snapshots. It reads copies in its own region. After a recovery, it reads the snapshots of
+   *   its replica environment in their region. Its `io` gets the progress of long transfers.
+   * @param owner Environment whose snapshots these are. @default - the environment of the target
    * @throws UserError if the owner has no snapshots in that region.
    */
-  static of(owner: Environment, reader = owner): SnapshotStore {
+  static of(target: Target & Partial<Caller>, owner: Environment = target.environment): SnapshotStore {
+    const { environment: reader, io } = target;
     const { region } = owner.seal.replicaOf === reader.name ? owner : reader;
     if (owner.region !== region && owner.seal.recoveryRegion !== region) {
       throw new UserError(
@@ -64,7 +68,7 @@ export class SnapshotStore {
       );
     }
     const bucket = snapshotBucket(owner, owner.region === region ? undefined : region);
-    return new SnapshotStore(new S3Client(awsAccess(ambient({ region }))), bucket, owner.name);
+    return new SnapshotStore(bucketClient(target, { region, owner: owner.account }), bucket, owner.name, io);
   }
 
   /** Newest first. */
@@ -97,7 +101,7 @@ export class SnapshotStore {
       const object = { Bucket: this.bucket, Key: this.keyOf(listed.name), ChecksumMode: 'ENABLED' } as const;
       const { Body, Metadata = {} } = await this.s3.send(new GetObjectCommand(object));
       const { 'cluster-id': id, 'cluster-name': clusterName = '' } = Metadata;
-      const archive = await TemporaryFile.of(reported('Downloaded from S3:', Body as Readable, listed.bytes));
+      const archive = await TemporaryFile.of(reported(this.io, 'Downloaded from S3:', Body as Readable, listed.bytes));
       return { ...listed, archive, ...(id && { cluster: { id, name: clusterName } }) };
     });
   }
@@ -106,7 +110,7 @@ export class SnapshotStore {
   async add(archive: Content, cluster: ClusterIdentity, suffix = '', now = new Date()): Promise<ListedSnapshot> {
     const name = `${nameAt(now)}${suffix}`;
     const hash = createHash('sha256');
-    for await (const chunk of reported('Hashed:', chunksOf(archive), archive.length)) hash.update(chunk);
+    for await (const chunk of reported(this.io, 'Hashed:', chunksOf(archive), archive.length)) hash.update(chunk);
     const object = {
       Bucket: this.bucket,
       Key: this.keyOf(name),
@@ -126,7 +130,9 @@ export class SnapshotStore {
   /** The SDK cannot repeat a stream, so this does. The condition of the request makes that safe. */
   private async upload(object: PutObjectCommandInput, archive: Content): Promise<void> {
     for (let attempt = 1; ; attempt++) {
-      const Body = Readable.from(reported('Uploaded to S3:', chunksOf(archive), archive.length), { objectMode: false });
+      const Body = Readable.from(reported(this.io, 'Uploaded to S3:', chunksOf(archive), archive.length), {
+        objectMode: false,
+      });
       try {
         await this.s3.send(new PutObjectCommand({ ...object, Body }), { requestTimeout: 3_600_000 });
         return;

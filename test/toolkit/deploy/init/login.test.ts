@@ -2,8 +2,10 @@ import { prod } from '../../../../environments/prod';
 import { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import type { Answer, CallOptions, Method } from '../../../../toolkit/clients/vault';
 import { VaultClient } from '../../../../toolkit/clients/vault';
-import { findLogin, type Login, proveLogin } from '../../../../toolkit/deploy/init/login';
+import type { Login } from '../../../../toolkit/clients/vault-login';
+import { findLogin, proveLogin } from '../../../../toolkit/deploy/init/login';
 import { restoreAfterEach } from '../../../conditions';
+import { targetOf } from '../../../context';
 import { parseEnvironment } from '../../../example/project';
 
 restoreAfterEach();
@@ -43,7 +45,7 @@ const inner = new SynthesizedStack(
   },
 );
 const find = (iamRole: string) =>
-  findLogin(environment, inner, `arn:aws:sts::111122223333:assumed-role/${iamRole}/me`) as Login;
+  findLogin(targetOf(environment), inner, `arn:aws:sts::111122223333:assumed-role/${iamRole}/me`) as Login;
 const text = (base64: string) => Buffer.from(base64, 'base64').toString();
 
 test('an IAM role logs in as ci-apply, or else as break-glass', () => {

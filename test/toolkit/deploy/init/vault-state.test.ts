@@ -1,6 +1,7 @@
 import { environmentNamed } from '../../../../synth/synthesize';
 import { refuseForeignState } from '../../../../toolkit/deploy/init/vault-state';
 import { useAws } from '../../../cli/use-aws';
+import { targetOf } from '../../../context';
 import { loadEnvironments } from '../../../example/project';
 import { awsStub } from '../../../servers/aws-stub';
 
@@ -21,17 +22,17 @@ afterAll(() => stub.stop());
 test('the state of a new Vault must be empty', async () => {
   for (const empty of [undefined, []]) {
     resources = empty;
-    await (await refuseForeignState(dev, 'dev-vault'))();
+    await (await refuseForeignState(targetOf(dev), 'dev-vault'))();
   }
   resources = [{ type: 'vault_policy' }];
-  await expect(refuseForeignState(dev, 'dev-vault')).rejects.toThrow(
+  await expect(refuseForeignState(targetOf(dev), 'dev-vault')).rejects.toThrow(
     `Vault is new, but its state s3://${key} has 1 resource.`,
   );
 });
 
 test('to start over, the state is replaced by a newer one without resources', async () => {
   resources = [{ type: 'vault_policy' }];
-  const empty = await refuseForeignState(dev, 'dev-vault', true);
+  const empty = await refuseForeignState(targetOf(dev), 'dev-vault', true);
   await empty();
   expect(JSON.parse(/\{.*\}/s.exec(stub.requests.at(-1)!)![0])).toMatchObject({
     serial: 8,

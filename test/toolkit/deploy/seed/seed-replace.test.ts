@@ -2,6 +2,7 @@ import { parseGiven } from '../../../../toolkit/deploy/seed/given';
 import { replaceValues } from '../../../../toolkit/deploy/seed/replace';
 import { seedableSecret } from '../../../../toolkit/deploy/seed/seedables';
 import { metadata, type Reply, vaultStub } from '../../../cli/vault-stub';
+import { FakeIo } from '../../../context';
 
 const secret = seedableSecret({ path: 'shop/api', mount: 'shop', name: 'api', stack: 'dev-tenant-shop' });
 const labels = { fields: 'user=asked password=asked salt=random:32 at=written-at' };
@@ -10,7 +11,7 @@ const given = (text: string) => parseGiven({ name: 'Input', bytes: Buffer.from(t
 
 let stub: Awaited<ReturnType<typeof vaultStub>>;
 afterEach(() => stub.stop());
-async function replace(replacement: Parameters<typeof replaceValues>[2], replies: Record<string, Reply> = {}) {
+async function replace(replacement: Parameters<typeof replaceValues>[3], replies: Record<string, Reply> = {}) {
   const all: Record<string, Reply> = {
     'GET shop/metadata/api': metadata(labels, 1),
     'POST sys/tools/random/32': { data: { random_bytes: 'bWFkZQ==' } },
@@ -18,7 +19,7 @@ async function replace(replacement: Parameters<typeof replaceValues>[2], replies
     ...replies,
   };
   stub = await vaultStub(({ line }) => all[line]);
-  return (await replaceValues(stub.vault, secret, replacement, now))[0];
+  return (await replaceValues(new FakeIo(), stub.vault, secret, replacement, now))[0];
 }
 const written = () => stub.requests.filter(({ line }) => line.includes('/data/')).map(({ body }) => body);
 

@@ -1,4 +1,5 @@
 // A real Vault, with the policies, roles and files that the stacks have.
+
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -20,6 +21,7 @@ import { rotateOverdue } from '../../../../toolkit/operate/secrets/rotate';
 import { readAges } from '../../../../toolkit/operate/secrets/rotation';
 import { declaredSecrets } from '../../../../toolkit/operate/secrets/secrets';
 import { testUnless } from '../../../conditions';
+import { FakeIo } from '../../../context';
 import { kvByHand, policiesByHand } from '../../../e2e/stack-by-hand';
 import { startDevVault, withoutVault } from '../../../servers/dev-vault';
 import { synthesizeShop } from '../../../stacks/small-project';
@@ -171,7 +173,7 @@ withVault(
   '--replace writes a changed text and a field of another kind, and all fields of a destroyed secret',
   async () => {
     const replace = (name: string, what: object) =>
-      changesOf(name, () => replaceValues(seeder!, seedableSecret(secretOf(name)), what));
+      changesOf(name, () => replaceValues(new FakeIo(), seeder!, seedableSecret(secretOf(name)), what));
     expect((await seed('retyped')).reason).toContain('--replace');
     const [given] = parseGiven({ name: 'Input', bytes: Buffer.from('key: typed') }, 'shop/retyped');
     expect(await replace('retyped', { named: ['url', 'key'], given })).toEqual(['at', 'key', 'url']);

@@ -1,5 +1,6 @@
+import { printOutcomes } from '../../../../cli/operate/secret-outcomes';
 import { readAges } from '../../../../toolkit/operate/secrets/rotation';
-import { declaredSecrets, freshness, printOutcomes, readStatus } from '../../../../toolkit/operate/secrets/secrets';
+import { declaredSecrets, freshness, readStatus } from '../../../../toolkit/operate/secrets/secrets';
 import { synthesizeAll } from '../../../all-stacks';
 import { metadata, type Reply, subkeys, vaultStub } from '../../../cli/vault-stub';
 import { restoreAfterEach } from '../../../conditions';

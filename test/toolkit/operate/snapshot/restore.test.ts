@@ -2,6 +2,7 @@ import { age, nextStep, planRestore, warningFor } from '../../../../toolkit/oper
 import { SnapshotStore } from '../../../../toolkit/operate/snapshot/store';
 import { useAws } from '../../../cli/use-aws';
 import { vaultStub } from '../../../cli/vault-stub';
+import { FakeIo, targetOf } from '../../../context';
 import { loadEnvironments } from '../../../example/project';
 import { snapshotStoreStub } from '../../../servers/aws-stub';
 import { packed, sealKey, snapshotFiles } from './sample-archive';
@@ -36,9 +37,10 @@ function plan(
 ) {
   const environment = environments.find((one) => one.name === name)!;
   return planRestore({
-    environment,
+    ...targetOf(environment),
+    io: new FakeIo(),
     vault: vault.vault,
-    store: SnapshotStore.of(environment),
+    store: SnapshotStore.of(targetOf(environment)),
     snapshot: {
       name: '20261122_010000',
       takenAt: new Date(),

@@ -13,6 +13,7 @@ import { SnapshotStore } from '../../../../toolkit/operate/snapshot/store';
 import { TemporaryFile } from '../../../../toolkit/operate/snapshot/temporary-file';
 import { useAws } from '../../../cli/use-aws';
 import { restoreAfterEach } from '../../../conditions';
+import { FakeIo, targetOf } from '../../../context';
 import { loadEnvironments } from '../../../example/project';
 import { snapshotStoreStub } from '../../../servers/aws-stub';
 import { packed, snapshotFiles } from './sample-archive';
@@ -51,17 +52,17 @@ async function node(status: number, answer: Buffer | string, location?: string) 
   return { address, received, vault: new VaultClient(address, undefined, 'token') };
 }
 
-const store = () => SnapshotStore.of(prod);
+const store = () => SnapshotStore.of(targetOf(prod));
 
 test('a snapshot is uploaded with the identity of its cluster', async () => {
   const { vault } = await node(200, packed(snapshotFiles()));
-  expect(await saveSnapshot(vault, store())).toMatchObject({ index: 38, nodes: ['vault-0'] });
+  expect(await saveSnapshot(new FakeIo(), vault, store())).toMatchObject({ index: 38, nodes: ['vault-0'] });
   expect((await store().read('latest')).cluster).toEqual({ id: 'c1', name: 'vault-prod' });
 });
 
 test('an incomplete snapshot is not uploaded', async () => {
   const { vault } = await node(200, packed(snapshotFiles()).subarray(0, 200));
-  await expect(saveSnapshot(vault, store())).rejects.toThrow('The snapshot is truncated');
+  await expect(saveSnapshot(new FakeIo(), vault, store())).rejects.toThrow('The snapshot is truncated');
   expect(aws.aws.objects.size).toBe(0);
 });
 
@@ -69,7 +70,7 @@ test('the redirect of a standby is followed, with the token', async () => {
   const leader = await node(204, '');
   const standby = await node(307, '', leader.address);
   const archive = packed(snapshotFiles());
-  await transferSnapshot(standby.vault, archive);
+  await transferSnapshot(new FakeIo(), standby.vault, archive);
   expect(leader.received).toEqual([{ line: 'POST /v1/sys/storage/raft/snapshot', token: 'token', body: archive }]);
 });
 
@@ -80,7 +81,7 @@ test('a redirect is followed also if it arrives before the end of the upload', a
   await new Promise<void>((resolve) => standby.listen(0, '127.0.0.1', resolve));
   const vault = new VaultClient(`http://127.0.0.1:${(standby.address() as AddressInfo).port}`);
   const archive = randomBytes(2 ** 24);
-  await transferSnapshot(vault, await TemporaryFile.of(chunksOf(archive)));
+  await transferSnapshot(new FakeIo(), vault, await TemporaryFile.of(chunksOf(archive)));
   expect(leader.received.map(({ body }) => body.equals(archive))).toEqual([true]);
 });
 
@@ -88,16 +89,18 @@ test('a folder that cannot hold the snapshot is named, and a usable one stays em
   const { vault } = await node(200, packed(snapshotFiles()));
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
   process.env['TMPDIR'] = folder;
-  await saveSnapshot(vault, store());
+  await saveSnapshot(new FakeIo(), vault, store());
   rmdirSync(folder);
-  await expect(saveSnapshot(vault, store())).rejects.toThrow(
+  await expect(saveSnapshot(new FakeIo(), vault, store())).rejects.toThrow(
     `${folder} cannot hold the snapshot (ENOENT). Set TMPDIR to a folder with enough space.`,
   );
 });
 
 test('the address of an unreachable leader is in the message', async () => {
   const standby = await node(307, '', 'http://127.0.0.1:1');
-  await expect(transferSnapshot(standby.vault)).rejects.toThrow('Vault at http://127.0.0.1:1 does not answer');
+  await expect(transferSnapshot(new FakeIo(), standby.vault)).rejects.toThrow(
+    'Vault at http://127.0.0.1:1 does not answer',
+  );
 });
 
 test('a redirect from HTTPS to HTTP is not followed', async () => {
@@ -109,7 +112,7 @@ test('a redirect from HTTPS to HTTP is not followed', async () => {
 
 test('a refusal names the persona that the token needs', async () => {
   const { vault } = await node(403, '{"errors":["1 error occurred:\\n\\t* permission denied\\n\\n"]}');
-  await expect(transferSnapshot(vault)).rejects.toThrow(
+  await expect(transferSnapshot(new FakeIo(), vault)).rejects.toThrow(
     /^Vault refuses GET sys\/storage\/raft\/snapshot: 403 1 error occurred: \* permission denied\. The token needs the persona break-glass\.$/,
   );
 });

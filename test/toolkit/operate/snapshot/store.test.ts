@@ -1,6 +1,7 @@
 import { environmentNamed } from '../../../../synth/synthesize';
 import { nameAt, SnapshotStore } from '../../../../toolkit/operate/snapshot/store';
 import { useAws } from '../../../cli/use-aws';
+import { targetOf } from '../../../context';
 import { loadEnvironments } from '../../../example/project';
 import { snapshotStoreStub } from '../../../servers/aws-stub';
 
@@ -16,23 +17,30 @@ beforeAll(async () => {
 useAws(() => stub.address);
 beforeEach(() => {
   stub.aws.objects.clear();
-  store = SnapshotStore.of(prod!);
+  store = SnapshotStore.of(targetOf(prod!));
 });
 afterAll(() => stub.stop());
 
 test('a recovery environment reads the copies in its own region', () => {
-  expect(SnapshotStore.of(prod!).bucket).toBe('strongroom-prod-snapshots-111122223333');
-  expect(SnapshotStore.of(prod!, dr!).bucket).toBe('strongroom-prod-snapshots-111122223333-ap-southeast-2');
+  expect(SnapshotStore.of(targetOf(prod!)).bucket).toBe('strongroom-prod-snapshots-111122223333');
+  expect(SnapshotStore.of(targetOf(dr!), prod!).bucket).toBe('strongroom-prod-snapshots-111122223333-ap-southeast-2');
 });
 
 test('after a recovery, an environment reads the snapshots of its replica environment in their region', async () => {
-  expect(SnapshotStore.of(dr!, prod!).bucket).toBe('strongroom-dr-snapshots-111122223333');
-  await SnapshotStore.of(dr!, prod!).add(Buffer.from('a'), cluster);
+  expect(SnapshotStore.of(targetOf(prod!), dr!).bucket).toBe('strongroom-dr-snapshots-111122223333');
+  await SnapshotStore.of(targetOf(prod!), dr!).add(Buffer.from('a'), cluster);
   expect([...stub.aws.objects.values()][0]?.headers['authorization']).toContain('/ap-southeast-2/s3/');
 });
 
+test('each request names the account whose snapshots these are as the owner of the bucket', async () => {
+  stub.owners.length = 0;
+  const foreign = SnapshotStore.of(targetOf({ ...dev!, account: '444455556666' }), prod!);
+  await foreign.read((await foreign.add(Buffer.from('a'), cluster)).name);
+  expect(stub.owners).toEqual([prod!.account, prod!.account, prod!.account]);
+});
+
 test('an environment without copies in a region is refused there', () => {
-  expect(() => SnapshotStore.of(dev!, dr!)).toThrow(
+  expect(() => SnapshotStore.of(targetOf(dr!), dev!)).toThrow(
     'dev has no copies of its snapshots in ap-southeast-2. Use an environment in ap-southeast-1.',
   );
 });

@@ -1,6 +1,7 @@
 import { type Finding, failure, ok, warning } from '../../../../checks/compliance/finding';
 import type { Environment } from '../../../../config/environment';
 import { longestInterval } from '../../../../constructs/cron';
+import { ambient } from '../../../ambient';
 import { SnapshotStore } from '../../snapshot/store';
 import type { Check, Context } from '../check';
 
@@ -23,7 +24,7 @@ export const snapshotCopyAge: Check = {
     const { environment } = context;
     const { recoveryRegion } = environment.seal;
     if (!recoveryRegion) return ok('not configured');
-    const { bucket } = SnapshotStore.of(environment);
+    const { bucket } = SnapshotStore.of(ambient(environment));
     return ageIn(
       context,
       { ...environment, region: recoveryRegion },
@@ -35,7 +36,7 @@ export const snapshotCopyAge: Check = {
 
 /** @param reader Environment in the region of the snapshots. */
 async function ageIn({ environment, now }: Context, reader: Environment, fix: string): Promise<Finding> {
-  const [newest] = await SnapshotStore.of(environment, reader).list();
+  const [newest] = await SnapshotStore.of(ambient(reader), environment).list();
   if (!newest) return failure('there is no snapshot', fix);
   const { schedule } = environment.snapshots;
   const hours = (now.getTime() - newest.takenAt.getTime()) / 3_600_000;
