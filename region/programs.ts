@@ -1,10 +1,12 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../constructs/user-error';
+import { findPostgres } from '../toolkit/dev/servers/postgres';
+import { findRedis } from '../toolkit/dev/servers/redis';
 import { cacheFolder } from '../toolkit/toolchain/cache';
 import type { MissingTool, Progress, Tool } from '../toolkit/toolchain/tool';
 import { findClusterProgram } from './cluster-programs';
-import { findEtcd, findKubernetes, findMoto, findPostgres, findRedis, findVault } from './tools';
+import { findEtcd, findKubernetes, findMoto, findVault } from './tools';
 
 export const cniFolder = '/usr/lib/cni';
 

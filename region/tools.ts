@@ -75,19 +75,6 @@ export function findMoto(progress: Progress): Promise<Tool | MissingTool> {
   );
 }
 
-export function findPostgres(): Promise<Tool | MissingTool> {
-  return findSystemTool({
-    name: 'postgres',
-    beside: ['initdb', 'psql'],
-    folders: ['/usr/lib/postgresql/*/bin'],
-    without: 'no PostgreSQL is started',
-  });
-}
-
-export function findRedis(): Promise<Tool | MissingTool> {
-  return findSystemTool({ name: 'redis-server', without: 'no Redis is started' });
-}
-
 export function findMariadb(): Promise<Tool | MissingTool> {
   return findSystemTool({ name: 'mariadbd', folders: ['/usr/sbin'], without: 'no MariaDB is started' });
 }

@@ -19,6 +19,8 @@ export interface SynthesisOptions {
   readonly environment?: string;
   /** @default - those of the project */
   readonly environments?: readonly Environment[];
+  /** Gets the complete tree of constructs. @default - nothing does */
+  readonly inspect?: (app: App) => void;
 }
 
 /**
@@ -31,6 +33,7 @@ export function synthesize({
   outdir = defaultOutdir(project.root),
   environment,
   environments = project.environments,
+  inspect,
 }: SynthesisOptions = {}): Synthesis {
   const wanted = environment === undefined ? environments : [environmentNamed(environments, environment)];
   const add = (app: App) =>
@@ -38,6 +41,7 @@ export function synthesize({
       useRecord(app, firstAddresses(project.root));
       const removedMounts = removedMountsOf(project);
       for (const one of wanted) addStacks(app, one, { ...project, removedMounts });
+      inspect?.(app);
     });
   return synthesizeApp(environments, add, outdir);
 }

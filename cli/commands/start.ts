@@ -7,6 +7,7 @@ import { addImportCommand, addNewCommand, addProviderCommands, addTenantCommands
 export function addStartCommands(program: Command): void {
   program.commandsGroup('Start:');
   addNewCommand(program);
+  addDevCommand(program);
   addEnvironmentCommands(program);
   addTenantCommands(program);
   addImportCommand(program);
@@ -38,6 +39,25 @@ export function addStartCommands(program: Command): void {
     .argument('[folder]', 'folder for the archives (default: the one that up reads)', values.newOrExistingFolder)
     .option('--all', 'also build the images of monitoring, backups and the CSI driver')
     .action(async (folder, options) => (await import('../region')).imagesCommand(folder, options));
+}
+
+function addDevCommand(program: Command): void {
+  command(
+    program,
+    'dev',
+    'start a throw-away Vault on this machine, apply what an environment has inside Vault, write sample values, and open a shell. It needs no login, and reaches nothing real. Without a terminal and a command, it reports and ends; exit with the code of the shell or command',
+    'dev --as demo-app -- vault kv get demo/kv/api',
+  )
+    .summary('run the project in a throw-away Vault')
+    .argument('[environment]', 'name of the environment (default: dev, else the first one)')
+    .argument('[command...]', 'command to run instead of a shell, after --')
+    .option(
+      '--as <name>',
+      'principal or persona whose policies and deliveries the command gets (default: the root token)',
+    )
+    .action(async (_name, _command, options, { args, parent }) =>
+      (await import('../dev')).devCommand(args, parent.rawArgs, options),
+    );
 }
 
 function addEnvironmentCommands(program: Command): void {

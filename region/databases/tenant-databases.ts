@@ -5,10 +5,10 @@ import { UserError } from '../../constructs/user-error';
 import { inProject } from '../../synth/load-project';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Block, blocks } from '../../synth/terraform-json';
+import type { DatabaseServerOptions, DatabaseUser } from '../../toolkit/dev/servers/database-server';
+import { Postgres } from '../../toolkit/dev/servers/postgres';
+import { Redis } from '../../toolkit/dev/servers/redis';
 import type { Tool } from '../../toolkit/toolchain/tool';
-import { Postgres } from './postgres';
-import { Redis } from './redis';
-import type { DatabaseServerOptions, DatabaseUser } from './server';
 
 /** A connection of Vault to a database of a tenant. */
 export interface Connection {

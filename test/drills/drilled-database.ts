@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { Postgres } from '../../region/databases/postgres';
-import { findPostgres } from '../../region/tools';
+import { findPostgres, Postgres } from '../../toolkit/dev/servers/postgres';
 import { Skip } from '../e2e/results';
 import { freePort } from '../servers/port';
 import { Gate } from './gate';

@@ -1,4 +1,4 @@
-import type { DatabaseUser } from '../../region/databases/server';
+import type { DatabaseUser } from '../../toolkit/dev/servers/database-server';
 import type { VaultRun } from './vault-run';
 import type { VaultSession } from './vault-session';
 

@@ -45,13 +45,13 @@ export interface ChildOptions {
 
 /** A child process in its own process group. It ends with this process, even if this process is killed. */
 export class Child {
-  private static readonly supervisor = shellSupervisor();
   private static readonly running = new Set<Child>();
   private static readonly interruption = new AbortController();
   private static readonly held = new Set<Promise<unknown>>();
   /** 127 if the process could not be started, 128 if a signal ended it. */
   readonly exitCode: Promise<number>;
   private readonly child: ChildProcess;
+  private readonly endSupervision: (() => void) | undefined;
 
   constructor(private readonly options: ChildOptions) {
     const { command, env, cwd, uid, gid, logFile, onLine } = options;
@@ -66,7 +66,7 @@ export class Child {
     this.exitCode = this.end(log);
     watchSignals();
     Child.running.add(this);
-    if (this.child.pid) Child.supervisor.started(this.child.pid, this.stopSignal);
+    if (this.child.pid) this.endSupervision = supervise(-this.child.pid, this.stopSignal);
   }
 
   private async end(log: number): Promise<number> {
@@ -83,7 +83,7 @@ export class Child {
     this.signal('SIGKILL');
     closeSync(log);
     Child.running.delete(this);
-    if (this.child.pid) Child.supervisor.ended(this.child.pid);
+    this.endSupervision?.();
     return code;
   }
 
@@ -157,24 +157,21 @@ export class Child {
   }
 }
 
-/** Stops process groups after this process was killed, when it can no longer do so itself. A shell for each of them waits for its end. */
-function shellSupervisor() {
-  const shells = new Map<number, ChildProcess>();
-  return {
-    started(group: number, stopSignal: StopSignal): void {
-      const script = 'cat; kill -s "$1" -- "-$2"; sleep 30; kill -s KILL -- "-$2"';
-      const args = ['-c', script, 'supervisor', stopSignal.slice(3), String(group)];
-      const shell = spawn('sh', args, { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
-      shell.on('error', () => {}).unref();
-      // The pipe must not keep this process running.
-      (shell.stdin as Writable & { unref(): void }).unref();
-      shells.set(group, shell);
-    },
-    ended(group: number): void {
-      shells.get(group)?.kill('SIGKILL');
-      shells.delete(group);
-    },
-  };
+/**
+ * Stops another process after this one was killed, when it can no longer do so itself. A shell waits for the end of this process.
+ *
+ * @param target ID of a process, or the negative ID of a process group.
+ * @returns a function that ends the supervision
+ */
+export function supervise(target: number, stopSignal: NodeJS.Signals): () => void {
+  const script =
+    'cat; kill -s "$1" -- "$2"; n=0; while kill -s 0 -- "$2"; do [ $((n += 1)) -gt 30 ] && { kill -s KILL -- "$2"; exit; }; sleep 1; done';
+  const args = ['-c', script, 'supervisor', stopSignal.slice(3), String(target)];
+  const shell = spawn('sh', args, { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
+  shell.on('error', () => {}).unref();
+  // The pipe must not keep this process running.
+  (shell.stdin as Writable & { unref(): void }).unref();
+  return () => void shell.kill('SIGKILL');
 }
 
 let watching = false;

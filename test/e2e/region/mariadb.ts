@@ -1,14 +1,14 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { Child } from '../../../toolkit/clients/process';
 import {
   ask,
   type DatabaseServerOptions,
   type DatabaseUser,
   serverFolder,
   unprivileged,
-} from '../../../region/databases/server';
-import { Child } from '../../../toolkit/clients/process';
+} from '../../../toolkit/dev/servers/database-server';
 import type { Tool } from '../../../toolkit/toolchain/tool';
 
 /** A MariaDB that requires TLS. Its root logs in through a socket that only this user can reach. */

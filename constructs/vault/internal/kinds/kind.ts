@@ -17,6 +17,8 @@ interface MountKind {
   readonly mountArgument?: string;
   /** The mount that the provider uses if a resource names none. @default - resources must name it */
   readonly defaultPath?: string;
+  /** Whether `strongroom dev` creates such a mount. Each resource in it needs a `local` of its own. @default false */
+  readonly isLocal?: boolean;
   /**
    * Requests that lead to more access, by the privilege that they give. A privilege completes "can …".
    *
@@ -37,6 +39,13 @@ export interface EngineKind extends MountKind {
   readonly planNeedsMount?: boolean;
   /** @default - `strongroom import` reads nothing from it */
   readonly imported?: ImportedContents;
+  /**
+   * Whether `strongroom dev` applies a generic endpoint at this path.
+   *
+   * @param has Whether the throw-away Vault gets an object of this mount.
+   * @default - at no path
+   */
+  isLocalPath?(path: string, has: (path: string) => boolean): boolean;
 }
 
 /** Rules for the policies of CI and the personas. No rule may match a secret. */

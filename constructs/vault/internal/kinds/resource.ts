@@ -1,3 +1,5 @@
+import type { Localize } from './local';
+
 /** Arguments of a resource, by their names in Terraform. */
 export type Arguments = Readonly<Record<string, unknown>>;
 
@@ -79,6 +81,8 @@ export interface ResourceDescription {
   seeded?(config: Arguments): SeededClient | undefined;
   /** Returns the hosts outside the cluster that it makes Vault call. */
   calls?(config: Arguments): readonly Call[];
+  /** How `strongroom dev` applies it. The result must not make Vault call a real host. @default - it is left out */
+  readonly local?: Localize;
 }
 
 /** A change of an argument. Null stands for one that is not set. */

@@ -1,9 +1,11 @@
 import type { AuthKind } from '../kind';
+import { unchanged } from '../local';
 import { update, write } from '../paths';
 import { attachPolicies, loginRole } from '../roles';
 
 export const approleAuth: AuthKind = {
   type: 'approle',
+  isLocal: true,
   label: 'AppRole',
   roleFolders: ['role'],
   settings: [],
@@ -12,7 +14,7 @@ export const approleAuth: AuthKind = {
   defaultPath: 'approle',
   resources: {
     vault_approle_auth_backend_login: { storesSecret: true },
-    vault_approle_auth_backend_role: { ...loginRole, analysed: true },
+    vault_approle_auth_backend_role: { ...loginRole, analysed: true, local: unchanged },
     vault_approle_auth_backend_role_secret_id: { storesSecret: true },
   },
   escalations: {

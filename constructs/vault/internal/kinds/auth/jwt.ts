@@ -1,8 +1,10 @@
 import type { AuthKind } from '../kind';
+import { only, unchanged } from '../local';
 import { loginRole } from '../roles';
 
 export const jwtAuth: AuthKind = {
   type: 'jwt',
+  isLocal: true,
   label: 'Pipeline',
   usedBy: 'Pipelines',
   roleFolders: ['role'],
@@ -26,9 +28,15 @@ export const jwtAuth: AuthKind = {
       seeded: ({ type }) => (type === 'oidc' ? { prefix: 'oidc_client' } : undefined),
       calls: ({ path = 'jwt', jwks_url, oidc_discovery_url: address = jwks_url }) =>
         address ? [{ address, purpose: `logins at auth/${path}` }] : [],
+      local: (config, { publicKey }) => ({
+        config: {
+          ...only(config, 'path', 'type', 'description', 'local', 'tune', 'bound_issuer', 'default_role'),
+          jwt_validation_pubkeys: [publicKey],
+        },
+      }),
     },
   },
   resources: {
-    vault_jwt_auth_backend_role: { ...loginRole, analysed: true },
+    vault_jwt_auth_backend_role: { ...loginRole, analysed: true, local: unchanged },
   },
 };

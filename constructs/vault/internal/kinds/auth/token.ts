@@ -1,4 +1,5 @@
 import type { AuthKind } from '../kind';
+import { unchanged } from '../local';
 import { update, write } from '../paths';
 import { loginRole } from '../roles';
 
@@ -17,6 +18,7 @@ export const tokenAuth: AuthKind = {
       path: 'roles',
       identity: (read) => `auth/token/roles/${read('role_name')}`,
       noun: 'token role',
+      local: unchanged,
     },
   },
   escalations: {

@@ -4,6 +4,7 @@ import { attachPolicies } from '../roles';
 
 export const userpassAuth: AuthKind = {
   type: 'userpass',
+  isLocal: true,
   label: 'Password',
   usedBy: 'People',
   roleFolders: ['users'],

@@ -1,6 +1,7 @@
 import type { EngineKind } from '../kind';
+import { type Localize, localPasswords, only } from '../local';
 import { readsFolders, write, writesFolders } from '../paths';
-import type { ClaimedName, FixedArguments } from '../resource';
+import type { Arguments, ClaimedName, FixedArguments } from '../resource';
 import { engineRole, staticRole } from '../roles';
 import { addSecond, applyAsBreakGlass } from '../steps';
 
@@ -26,8 +27,31 @@ function userWithPassword(database: string): FixedArguments {
   };
 }
 
+/** Vault rotates the password of a connection, so no part of the real address may remain. */
+const localConnection: Localize = (config, { id, databases }) => {
+  const server = databases.get(id);
+  if (!server) return { reason: 'has no local server: dev starts only PostgreSQL and Redis, if they are installed' };
+  const { kind, port, database, username } = server;
+  const [given = {}] = [config[kind]].flat() as Arguments[];
+  const settings = {
+    postgresql: {
+      password_wo_version: 1,
+      ...only(given, 'password_wo_version', 'password_authentication', 'username_template', 'max_open_connections'),
+      connection_url: `postgresql://{{username}}:{{password}}@127.0.0.1:${port}/${database}?sslmode=disable`,
+      password_wo: `\${var.${localPasswords.writeOnly}}`,
+    },
+    redis: { host: '127.0.0.1', port, password: `\${var.${localPasswords.stored}}` },
+  };
+  return { config: { ...only(config, 'backend', 'name', 'allowed_roles'), [kind]: { ...settings[kind], username } } };
+};
+
+const localRole: Localize = (config, { text, has }) =>
+  has(`${text('backend')}/config/${text('db_name')}`) ? { config } : { reason: 'needs a connection that is left out' };
+
 export const database: EngineKind = {
   type: 'database',
+  isLocal: true,
+  isLocalPath: (path, has) => path.startsWith('rotate-root/') && has(path.replace('rotate-root/', 'config/')),
   mountedBy: {
     vault_database_secrets_mount: {},
   },
@@ -58,12 +82,14 @@ export const database: EngineKind = {
         applyAsBreakGlass,
       ],
       leavesBehind: "Vault's own users in the databases. Nobody has their passwords, so drop them",
+      local: localConnection,
     },
-    vault_database_secret_backend_role: { ...engineRole, claims: roleName },
+    vault_database_secret_backend_role: { ...engineRole, claims: roleName, local: localRole },
     vault_database_secret_backend_static_role: {
       ...staticRole,
       claims: roleName,
       leavesBehind: 'the database users of static roles, with their last passwords',
+      local: localRole,
     },
   },
   escalations: {

@@ -1,4 +1,5 @@
 import type { EngineKind } from '../kind';
+import { unchanged } from '../local';
 import { update } from '../paths';
 
 export const identity: EngineKind = {
@@ -11,20 +12,23 @@ export const identity: EngineKind = {
       argument: 'name',
       identity: (read) => `identity/entity/name/${read('name')}`,
       noun: 'entity',
+      local: unchanged,
     },
     // An entity has one alias for each auth method, and a group has one. Their names can change in place.
     vault_identity_entity_alias: {
       place: 'in object',
       argument: 'canonical_id',
       identity: (read) => `identity/entity-alias/${read('canonical_id')}/${read('mount_accessor')}`,
+      local: unchanged,
     },
-    vault_identity_entity_policies: { place: 'in object', argument: 'entity_id' },
+    vault_identity_entity_policies: { place: 'in object', argument: 'entity_id', local: unchanged },
     vault_identity_group: {
       place: 'name',
       argument: 'name',
       identity: (read) => `identity/group/name/${read('name')}`,
       noun: 'group',
       analysed: true,
+      local: unchanged,
     },
     vault_identity_group_alias: {
       place: 'in object',
@@ -39,10 +43,11 @@ export const identity: EngineKind = {
             : undefined,
         steps: ['Remove the group from its old persona, and apply.', 'Give it to the new persona in a second change.'],
       },
+      local: unchanged,
     },
-    vault_identity_group_member_entity_ids: { place: 'in object', argument: 'group_id' },
-    vault_identity_group_member_group_ids: { place: 'in object', argument: 'group_id' },
-    vault_identity_group_policies: { place: 'in object', argument: 'group_id', analysed: true },
+    vault_identity_group_member_entity_ids: { place: 'in object', argument: 'group_id', local: unchanged },
+    vault_identity_group_member_group_ids: { place: 'in object', argument: 'group_id', local: unchanged },
+    vault_identity_group_policies: { place: 'in object', argument: 'group_id', analysed: true, local: unchanged },
     vault_identity_mfa_duo: {},
     vault_identity_mfa_login_enforcement: {},
     vault_identity_mfa_okta: {},

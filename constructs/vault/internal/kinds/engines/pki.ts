@@ -1,4 +1,5 @@
 import type { EngineKind } from '../kind';
+import { unchanged } from '../local';
 import { endpoints, readsFolders, update, writesFolders } from '../paths';
 import type { FixedArguments } from '../resource';
 import { engineRole } from '../roles';
@@ -27,20 +28,25 @@ function removal(id: string): readonly string[] {
 
 export const pki: EngineKind = {
   type: 'pki',
+  isLocal: true,
   planNeedsMount: true,
   resources: {
     vault_pki_secret_backend_acme_eab: { storesSecret: true },
     vault_pki_secret_backend_cert: { storesSecret: true },
-    vault_pki_secret_backend_config_acme: { path: 'config/acme' },
-    vault_pki_secret_backend_config_auto_tidy: { path: 'config/auto-tidy', analysed: true },
+    vault_pki_secret_backend_config_acme: {
+      path: 'config/acme',
+      local: (config) =>
+        config['enabled'] === false ? { config } : { reason: 'ACME makes Vault call the hosts that it validates' },
+    },
+    vault_pki_secret_backend_config_auto_tidy: { path: 'config/auto-tidy', analysed: true, local: unchanged },
     vault_pki_secret_backend_config_ca: {},
-    vault_pki_secret_backend_config_cluster: { path: 'config/cluster', analysed: true },
+    vault_pki_secret_backend_config_cluster: { path: 'config/cluster', analysed: true, local: unchanged },
     vault_pki_secret_backend_config_cmpv2: { path: 'config/cmpv2', enterprise: true },
     vault_pki_secret_backend_config_est: { path: 'config/est', enterprise: true },
-    vault_pki_secret_backend_config_issuers: { path: 'config/issuers' },
+    vault_pki_secret_backend_config_issuers: { path: 'config/issuers', local: unchanged },
     vault_pki_secret_backend_config_scep: { path: 'config/scep', enterprise: true },
-    vault_pki_secret_backend_config_urls: { path: 'config/urls', analysed: true },
-    vault_pki_secret_backend_crl_config: { path: 'config/crl', analysed: true },
+    vault_pki_secret_backend_config_urls: { path: 'config/urls', analysed: true, local: unchanged },
+    vault_pki_secret_backend_crl_config: { path: 'config/crl', analysed: true, local: unchanged },
     vault_pki_secret_backend_intermediate_cert_request: {
       path: 'key',
       name: 'key_name',
@@ -50,9 +56,18 @@ export const pki: EngineKind = {
       fixed: [generation],
       removal,
       switchOver,
+      local: unchanged,
     },
     // Certificates have no name. What they were made from identifies them.
-    vault_pki_secret_backend_intermediate_set_signed: { path: 'imported', name: 'certificate', switchOver },
+    vault_pki_secret_backend_intermediate_set_signed: {
+      path: 'imported',
+      name: 'certificate',
+      switchOver,
+      local: (config, { text }) =>
+        text('certificate').includes('-----BEGIN')
+          ? { reason: 'an outside authority signed the key of the real Vault' }
+          : { config },
+    },
     vault_pki_secret_backend_issuer: {
       path: 'issuer',
       name: 'issuer_name',
@@ -61,6 +76,7 @@ export const pki: EngineKind = {
       protection: 'approval',
       removal,
       switchOver,
+      local: unchanged,
     },
     vault_pki_secret_backend_key: {
       path: 'key',
@@ -68,10 +84,12 @@ export const pki: EngineKind = {
       noun: 'key',
       analysed: true,
       storesSecretUnless: { type: ['internal', 'kms'] },
+      local: unchanged,
     },
     vault_pki_secret_backend_role: {
       ...engineRole,
       leavesBehind: 'issued certificates, until they expire. Nobody can revoke them',
+      local: unchanged,
     },
     vault_pki_secret_backend_root_cert: {
       identity: (read) => `${read('backend')}/root/${read(['issuer_name', 'common_name'])}`,
@@ -85,8 +103,15 @@ export const pki: EngineKind = {
           steps: addSecond('root authority'),
         },
       ],
+      local: unchanged,
     },
-    vault_pki_secret_backend_root_sign_intermediate: { path: 'signed', name: 'csr', fixed: [generation], switchOver },
+    vault_pki_secret_backend_root_sign_intermediate: {
+      path: 'signed',
+      name: 'csr',
+      fixed: [generation],
+      switchOver,
+      local: unchanged,
+    },
     vault_pki_secret_backend_sign: {},
   },
   escalations: {

@@ -1,10 +1,12 @@
 import type { EngineKind } from '../kind';
+import { unchanged } from '../local';
 import { readsFolders, update, writesFolders } from '../paths';
 import { engineRole } from '../roles';
 import { addSecond, applyAsBreakGlass } from '../steps';
 
 export const ssh: EngineKind = {
   type: 'ssh',
+  isLocal: true,
   defaultPath: 'ssh',
   resources: {
     vault_ssh_secret_backend_ca: {
@@ -19,8 +21,9 @@ export const ssh: EngineKind = {
       ],
       removal: () => ['Remove its public key from TrustedUserCAKeys on each server.', applyAsBreakGlass],
       leavesBehind: 'signed SSH certificates, until they expire or their servers stop trusting the CA',
+      local: unchanged,
     },
-    vault_ssh_secret_backend_role: engineRole,
+    vault_ssh_secret_backend_role: { ...engineRole, local: unchanged },
   },
   escalations: {
     'get SSH certificates for any account': update('roles/+'),

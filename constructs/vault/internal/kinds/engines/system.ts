@@ -1,9 +1,12 @@
 import type { EngineKind } from '../kind';
+import { unchanged } from '../local';
 import { endpoints, read, update } from '../paths';
+import type { Arguments } from '../resource';
 
 /** Vault itself, at `sys/`. It also has the resources that work with a mount of any type. */
 export const system: EngineKind = {
   type: 'system',
+  isLocalPath: (path) => path === 'quotas/config' || path.startsWith('config/ui/headers/'),
   builtIn: true,
   mountArgument: '',
   mountedBy: {
@@ -11,8 +14,9 @@ export const system: EngineKind = {
       place: 'auth method',
       identity: (read) => `sys/auth/${read(['path', 'type'])}`,
       analysed: true,
+      local: unchanged,
     },
-    vault_mount: { place: 'engine', analysed: true },
+    vault_mount: { place: 'engine', analysed: true, local: unchanged },
   },
   resources: {
     vault_audit: {
@@ -30,15 +34,26 @@ export const system: EngineKind = {
           ],
         },
       ],
+      local: (config) =>
+        config['type'] === 'file' && (config['options'] as Arguments | undefined)?.['file_path'] === 'stdout'
+          ? { config }
+          : { reason: 'would write to a real file or socket' },
     },
     vault_audit_request_header: {
       identity: (read) => `sys/config/auditing/request-headers/${read('name')}`,
       noun: 'audited header',
       analysed: true,
+      local: unchanged,
     },
     vault_config_ui_custom_message: { analysed: true, enterprise: true },
     vault_egp_policy: { identity: (read) => `sys/policies/egp/${read('name')}`, noun: 'egp policy', enterprise: true },
-    vault_generic_endpoint: { place: 'in engine', argument: 'path', identity: (read) => read('path') },
+    vault_generic_endpoint: {
+      place: 'in engine',
+      argument: 'path',
+      identity: (read) => read('path'),
+      local: (config, { text, isLocalPath }) =>
+        isLocalPath(text('path')) ? { config } : { reason: 'writes to a path that is not known to be local' },
+    },
     vault_generic_secret: {
       place: 'in engine',
       argument: 'path',
@@ -69,6 +84,7 @@ export const system: EngineKind = {
       noun: 'password policy',
       analysed: true,
       overwrites: true,
+      local: unchanged,
     },
     vault_plugin: { identity: (read) => `sys/plugins/catalog/${read('type')}/${read('name')}/${read('version', '')}` },
     vault_plugin_pinned_version: {},
@@ -80,8 +96,9 @@ export const system: EngineKind = {
       noun: 'policy',
       analysed: true,
       overwrites: true,
+      local: unchanged,
     },
-    vault_quota_config: { analysed: true },
+    vault_quota_config: { analysed: true, local: unchanged },
     vault_quota_lease_count: {
       place: 'in engine',
       argument: 'path',
@@ -96,8 +113,13 @@ export const system: EngineKind = {
       identity: (read) => `sys/quotas/rate-limit/${read('name')}`,
       noun: 'quota',
       analysed: true,
+      local: unchanged,
     },
-    vault_raft_autopilot: { identity: () => 'sys/storage/raft/autopilot/configuration', analysed: true },
+    vault_raft_autopilot: {
+      identity: () => 'sys/storage/raft/autopilot/configuration',
+      analysed: true,
+      local: () => ({ reason: 'needs Raft storage' }),
+    },
     vault_raft_snapshot_agent_config: { enterprise: true },
     vault_rgp_policy: { identity: (read) => `sys/policies/rgp/${read('name')}`, noun: 'rgp policy', enterprise: true },
     vault_rotation_policy: {},

@@ -1,9 +1,11 @@
 import type { EngineKind } from '../kind';
+import { unchanged } from '../local';
 import { read, readsFolders, update } from '../paths';
 import { addSecond, applyAsBreakGlass } from '../steps';
 
 export const transit: EngineKind = {
   type: 'transit',
+  isLocal: true,
   resources: {
     vault_transit_secret_backend_key: {
       path: 'keys',
@@ -24,8 +26,9 @@ export const transit: EngineKind = {
         `As break-glass, allow the deletion: vault write ${id}/config deletion_allowed=true`,
         applyAsBreakGlass,
       ],
+      local: unchanged,
     },
-    vault_transit_secret_cache_config: { path: 'cache-config', analysed: true },
+    vault_transit_secret_cache_config: { path: 'cache-config', analysed: true, local: unchanged },
   },
   escalations: {
     'export encryption keys that are exportable': read('export/+/+', 'export/+/+/+', 'backup/+'),

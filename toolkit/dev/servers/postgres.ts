@@ -2,12 +2,20 @@ import { execFile } from 'node:child_process';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { Child } from '../../toolkit/clients/process';
-import type { Tool } from '../../toolkit/toolchain/tool';
-import { ask, type DatabaseServerOptions, type DatabaseUser, serverFolder, unprivileged } from './server';
+import { Child } from '../../clients/process';
+import { findSystemTool } from '../../toolchain/system-tool';
+import type { MissingTool, Tool } from '../../toolchain/tool';
+import {
+  ask,
+  type DatabaseServerOptions,
+  type DatabaseUser,
+  serverFolder,
+  serverVariables,
+  unprivileged,
+} from './database-server';
 
 /**
- * A PostgreSQL that requires TLS and a password. Its superuser logs in through a socket that only this user can reach.
+ * A PostgreSQL that requires a password, and TLS if it has a certificate. Its superuser logs in through a socket that only this user can reach.
  *
  * It logs every statement, so that a search of the log finds passwords that were sent in clear text.
  */
@@ -19,16 +27,23 @@ export class Postgres {
   ) {}
 
   static async start(options: DatabaseServerOptions & { readonly postgres: Tool }): Promise<Postgres> {
-    const { host = '127.0.0.1', port, logFile, postgres } = options;
+    const { tls, logFile, postgres } = options;
     const account = await unprivileged();
     const folder = serverFolder('postgres', options, account);
     const data = join(folder, 'data');
     const init = ['-D', data, '-U', 'postgres', '-E', 'UTF8', '--no-sync', '--auth=trust'];
-    await promisify(execFile)(join(dirname(postgres.command[0]), 'initdb'), init, { cwd: folder, ...account });
-    appendFileSync(join(data, 'postgresql.conf'), configuration(folder, host, port));
-    writeFileSync(join(data, 'pg_hba.conf'), 'local all postgres trust\nhostssl all all all scram-sha-256\n');
+    await promisify(execFile)(join(dirname(postgres.command[0]), 'initdb'), init, {
+      env: serverVariables(),
+      cwd: folder,
+      ...account,
+    });
+    appendFileSync(join(data, 'postgresql.conf'), configuration(folder, options));
+    writeFileSync(
+      join(data, 'pg_hba.conf'),
+      `local all postgres trust\n${tls ? 'hostssl' : 'host'} all all all scram-sha-256\n`,
+    );
     const command = [...postgres.command, '-D', data] as const;
-    const child = new Child({ name: 'PostgreSQL', command, env: process.env, cwd: folder, logFile, ...account });
+    const child = new Child({ name: 'PostgreSQL', command, env: serverVariables(), cwd: folder, logFile, ...account });
     await child.untilReady(async () => readFileSync(logFile, 'utf8').includes('ready to accept connections'));
     return new Postgres(options, folder, child);
   }
@@ -63,12 +78,12 @@ export class Postgres {
   }
 }
 
-function configuration(folder: string, host: string, port: number): string {
+function configuration(folder: string, { host = '127.0.0.1', port, tls }: DatabaseServerOptions): string {
   const settings = {
     listen_addresses: host,
     port,
     unix_socket_directories: folder,
-    ssl: 'on',
+    ssl: tls ? 'on' : 'off',
     ssl_cert_file: join(folder, 'tls.crt'),
     ssl_key_file: join(folder, 'tls.key'),
     password_encryption: 'scram-sha-256',
@@ -79,4 +94,13 @@ function configuration(folder: string, host: string, port: number): string {
   return Object.entries(settings)
     .map(([name, value]) => `${name} = '${value}'\n`)
     .join('');
+}
+
+export function findPostgres(): Promise<Tool | MissingTool> {
+  return findSystemTool({
+    name: 'postgres',
+    beside: ['initdb', 'psql'],
+    folders: ['/usr/lib/postgresql/*/bin'],
+    without: 'no PostgreSQL is started',
+  });
 }

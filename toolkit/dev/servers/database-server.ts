@@ -1,19 +1,20 @@
 import { execFile } from 'node:child_process';
-import { chownSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chownSync, copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { UserError } from '../../constructs/user-error';
-import { output } from '../../toolkit/toolchain/tool';
-import type { KeyPair } from '../authority';
+import { UserError } from '../../../constructs/user-error';
+import { setting } from '../../machine';
+import { output } from '../../toolchain/tool';
+import { temporaryFolder } from './temporary-folder';
 
 export interface DatabaseServerOptions {
   /** Name or address where it listens, as in its certificate. @default '127.0.0.1' */
   readonly host?: string;
   readonly port: number;
-  readonly tls: KeyPair;
-  /** File with the authority that issued its certificate. */
-  readonly ca: string;
+  /** Files of its certificate. @default - it has no TLS */
+  readonly tls?: { readonly certificate: string; readonly key: string };
+  /** File with the authority that issued its certificate. @default - none */
+  readonly ca?: string;
   /** Gets a folder with its data, which other users must be able to enter. @default - the folder for temporary files */
   readonly folder?: string;
   readonly logFile: string;
@@ -39,20 +40,15 @@ export async function unprivileged(): Promise<Account | undefined> {
   throw new UserError('Database servers refuse to run as root, and this machine has no other user.');
 }
 
-const folders: string[] = [];
-process.once('exit', () => {
-  for (const folder of folders) rmSync(folder, { recursive: true, force: true });
-});
-
 /** Creates the folder of a server, with its certificate. */
 export function serverFolder(
   name: string,
-  { tls, ca, folder: parent = tmpdir() }: DatabaseServerOptions,
+  { tls, ca, folder: parent }: DatabaseServerOptions,
   account: Account | undefined,
 ): string {
-  const folder = mkdtempSync(join(parent, `strongroom-${name}-`));
-  folders.push(folder);
-  for (const [file, from] of Object.entries({ 'ca.crt': ca, 'tls.crt': tls.certificate, 'tls.key': tls.key })) {
+  const folder = temporaryFolder(name, parent);
+  for (const [file, from] of Object.entries({ 'ca.crt': ca, 'tls.crt': tls?.certificate, 'tls.key': tls?.key })) {
+    if (!from) continue;
     copyFileSync(from, join(folder, file));
     if (account) chownSync(join(folder, file), account.uid, account.gid);
   }
@@ -68,7 +64,7 @@ export function serverFolder(
  */
 export async function ask(command: readonly string[], env: NodeJS.ProcessEnv, input = ''): Promise<string> {
   const [program, ...args] = command;
-  const asked = promisify(execFile)(program!, args, { env: { PATH: process.env['PATH'], ...env }, timeout: 30_000 });
+  const asked = promisify(execFile)(program!, args, { env: { ...serverVariables(), ...env }, timeout: 30_000 });
   // A client that ends without reading its input reports the reason in its output.
   asked.child.stdin?.on('error', () => {}).end(input);
   const { stdout, stderr } = await asked.catch((error) => {
@@ -76,4 +72,9 @@ export async function ask(command: readonly string[], env: NodeJS.ProcessEnv, in
   });
   if (/^ERROR/m.test(stderr)) throw new UserError(stderr.trim());
   return stdout.trim();
+}
+
+/** All variables of a server or its client. Others, such as `PGHOSTADDR`, could lead to a real server. */
+export function serverVariables(): NodeJS.ProcessEnv {
+  return { PATH: setting('PATH'), LC_ALL: 'C' };
 }
