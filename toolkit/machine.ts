@@ -8,6 +8,11 @@ export function setting(name: Setting): string | undefined {
   return process.env[name] || undefined;
 }
 
+/** Whether the user has set a variable, for advice on what to correct. */
+export function isSetInShell(name: string): boolean {
+  return Boolean(process.env[name]);
+}
+
 /** The variables of this process, without those that configure AWS, Terraform, Vault, Kubernetes or Helm. */
 export function machineVariables(): Variables {
   const configuring = /^((AWS|TF|VAULT|KUBE|HELM)_|KUBECONFIG$)/;

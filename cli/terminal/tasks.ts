@@ -1,4 +1,4 @@
-import { Listr, ListrLogger, type ListrTask, PRESET_TIMER, ProcessOutput } from 'listr2';
+import type { ListrTask } from 'listr2';
 import type { Task, TaskOptions } from '../../toolkit/io';
 
 /** In a log, where every line stays, a task reports its status only this often. */
@@ -6,6 +6,8 @@ const logIntervalMs = 20_000;
 
 /** Runs tasks, and shows them as a list. */
 export async function runTasks(tasks: readonly Task[], { concurrency = 1, isResult }: TaskOptions = {}): Promise<void> {
+  // Most commands have no tasks, and start faster without this library.
+  const { Listr, ListrLogger, PRESET_TIMER, ProcessOutput } = await import('listr2');
   const processOutput = new ProcessOutput(isResult ? process.stdout : process.stderr, process.stderr);
   const logger = new ListrLogger({ processOutput });
   await new Listr(tasks.map(listrTask), {

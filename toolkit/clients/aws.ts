@@ -4,6 +4,7 @@ import { attempts } from '../../checks/retries';
 import { UserError } from '../../constructs/user-error';
 import type { Target } from '../context';
 import type { AwsKeys, Identity } from '../identity';
+import { isSetInShell } from '../machine';
 import { retryStrategy } from './aws-retries';
 import { ProxiedAgent } from './proxy';
 
@@ -73,7 +74,7 @@ export function hasCredentials(identity: Identity): Promise<boolean> {
 export async function callerIdentity(target: Target): Promise<{ readonly account: string; readonly arn: string }> {
   const sts = new STSClient(awsAccess(target));
   const { Account = '', Arn = '' } = await sts.send(new GetCallerIdentityCommand({})).catch((error) => {
-    throw awsRefusal('Cannot read your AWS identity', error, target.identity);
+    throw awsRefusal('Cannot read your AWS identity', error);
   });
   return { account: Account, arn: Arn };
 }
@@ -96,11 +97,10 @@ interface SdkError extends Error {
  * Translates an error of the AWS SDK into a sentence for the user.
  *
  * @param what What has failed, for example `Cannot read the bucket x`. Omitted if no request could have succeeded.
- * @param identity Makes the advice for a rejected login specific.
  */
-export function awsRefusal(what: string, { name, message, code, $metadata }: SdkError, identity?: Identity): Error {
+export function awsRefusal(what: string, { name, message, code, $metadata }: SdkError): Error {
   const status = $metadata?.httpStatusCode;
-  const login = howToLogIn(message, identity);
+  const login = howToLogIn(message);
   if (/ExpiredToken/.test(name) || /(session|token)\b.*\bexpired/i.test(message)) {
     return new UserError(`The login to AWS has expired. ${login}`);
   }
@@ -127,9 +127,9 @@ export function awsRefusal(what: string, { name, message, code, $metadata }: Sdk
 }
 
 /** @param message Of the AWS SDK, which mentions single sign-on if the profile uses it. */
-function howToLogIn(message: string, identity?: Identity): string {
+function howToLogIn(message: string): string {
   if (/\bsso\b/i.test(message)) return 'Run `aws sso login`, then this command again.';
-  if (identity?.awsKeys) {
+  if (isSetInShell('AWS_ACCESS_KEY_ID')) {
     return 'Replace the credentials in AWS_ACCESS_KEY_ID and the variables that belong to it, then run this command again.';
   }
   return 'Log in, for example with `aws sso login`, then run this command again.';
