@@ -21,6 +21,6 @@ export const libraryFolders = [
   'synth',
   'checks',
   'toolkit',
-  'cli',
   'region',
+  'cli',
 ] as const;

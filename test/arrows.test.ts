@@ -31,6 +31,7 @@ const refused: readonly Import[] = [
     ),
   ),
   ...between((index) => libraryFolders.slice(index + 1)),
+  ['toolkit/planted.ts', 'listr2'],
   ['index.ts', './environments'],
   ['testing.ts', './test/template'],
   ['cli/commands/start.ts', '../../environments'],
@@ -42,9 +43,9 @@ const refused: readonly Import[] = [
   ['constructs/compliance/declared.ts', 'cdktf'],
 ];
 const allowed: readonly Import[] = [
-  ...between((index) => libraryFolders.slice(0, index)),
+  ...between((index) => libraryFolders.slice(0, index).filter((folder) => folder !== 'region')),
   ['cli/planted.ts', './strongroom'],
-  ['cli/commands/start.ts', '../../region/up'],
+  ['cli/region.ts', '../region/up'],
   ['constructs/vault/acl/planted.ts', '../../user-error'],
   ['checks/compliance/planted.ts', 'node:fs'],
   // As the first release wrote a tenant and an environment.
@@ -56,8 +57,7 @@ const allowed: readonly Import[] = [
 /** Runs Biome on files with the configuration of this repository. @returns rule, file and line of each finding. */
 function findingsIn(command: 'lint' | 'check', files: Readonly<Record<string, string>>): readonly string[] {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'arrows-')));
-  for (const file of ['biome.json', 'scripts/one-resource.grit', 'scripts/no-require.grit'])
-    cpSync(join(root, file), join(folder, file));
+  for (const file of ['biome.json', 'scripts']) cpSync(join(root, file), join(folder, file), { recursive: true });
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
@@ -91,8 +91,25 @@ test('the library can require only other packages, because those rules do not se
   expect(findingsIn('lint', files)).toEqual(library.flatMap((file) => [`plugin ${file}:1`, `plugin ${file}:2`]).sort());
 });
 
+test.each([
+  ['toolkit/deploy/planted.ts', true],
+  ['cli/planted.ts', false],
+])('the linter keeps the terminal and the variables of the process out of operations: %s', (file, isRefused) => {
+  const lines = [
+    "import 'node:process';",
+    "console.log('done');",
+    'process.exitCode = 1;',
+    "process.env['VAULT_TOKEN'] = '';",
+    'export const { env } = process;',
+    'export const isTerminal = process.stdin.isTTY;',
+    'export const s3 = new S3Client({});',
+  ];
+  const expected = isRefused ? lines.map((_, index) => `plugin ${file}:${index + 1}`) : [];
+  expect(findingsIn('lint', { [file]: lines.join('\n') })).toEqual(expected);
+});
+
 test('the linter refuses a circle of types in every folder', () => {
-  const files = [...libraryFolders, 'cli/toolchain', 'test'].flatMap((folder) => [
+  const files = [...libraryFolders, 'test'].flatMap((folder) => [
     [`${folder}/a.ts`, "import type { B } from './b';\n\nexport type A = B[];\n"],
     [`${folder}/b.ts`, "import type { A } from './a';\n\nexport type B = A[];\n"],
   ]);
@@ -109,7 +126,7 @@ test('the lists of environments and tenants can have their imports in any order'
 });
 
 test('the command line loads the region only when a command needs it', () => {
-  expect(readFileSync(join(root, 'cli/commands/start.ts'), 'utf8')).not.toMatch(/(from|^import) '[./]+region\//m);
+  expect(readFileSync(join(root, 'cli/commands/start.ts'), 'utf8')).not.toMatch(/(from|^import) '[./]+region\b/m);
 });
 
 test('the example project uses only public imports', () => {

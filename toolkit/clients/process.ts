@@ -176,6 +176,7 @@ export function supervise(target: number, stopSignal: NodeJS.Signals): () => voi
 
 let watching = false;
 
+// biome-ignore-start lint/plugin: a signal ends the whole process, not one operation.
 function watchSignals(): void {
   if (watching) return;
   watching = true;
@@ -192,3 +193,4 @@ function watchSignals(): void {
     });
   }
 }
+// biome-ignore-end lint/plugin: see above.
