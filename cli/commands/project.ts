@@ -66,9 +66,7 @@ export function addImportCommand(program: Command): void {
     .argument('<mount...>', 'paths of secrets engines, and of auth methods with auth/ in front')
     .option('--env <name>', 'environment of that Vault (default: the only one)')
     .option('--no-secrets', 'declare no KV secrets, for mounts where applications create their own')
-    .action(async (name, mounts, options) =>
-      (await import('../../toolkit/project/import/import')).importTenant(name, mounts, options),
-    );
+    .action(async (name, mounts, options) => (await import('../project/import')).importCommand(name, mounts, options));
 }
 
 export function addProviderCommands(program: Command): void {

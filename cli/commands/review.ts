@@ -76,8 +76,8 @@ export function addReviewCommands(program: Command): void {
     .option(...json)
     .action(async (options) =>
       options.live
-        ? (await import('../../toolkit/review/live/access')).liveAccess(options)
-        : (await import('../../toolkit/review/access/access')).access(options),
+        ? (await import('../review/live-access')).liveAccessCommand(options)
+        : (await import('../review/access')).accessCommand(options),
     );
 
   command(

@@ -1,10 +1,5 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
-import { htmlPage } from '../../checks/access/html';
-import type { PageData } from '../../checks/access/page/facts';
 import { possibleReaders, readingUsersOf } from '../../checks/access/readers';
 import type { AccessReport } from '../../checks/access/report';
-import { inProject } from '../../synth/project-root';
 import { counted, paragraph, printable, table } from '../../toolkit/text';
 import { colour } from '../terminal/colour';
 
@@ -94,9 +89,6 @@ export function readersOf(path: string, report: AccessReport, readers = readingU
   };
 }
 
-export function writePage(data: PageData): void {
-  const file = inProject('.strongroom/access.html');
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, htmlPage(data));
+export function printPageFile(file: string): void {
   console.log(`Wrote ${file}. Open it in a browser. It needs no server.`);
 }

@@ -1,64 +1,84 @@
+import { policiesOf } from '../../../checks/access/principals';
 import { checkStacks, findingText } from '../../../checks/guardrails/check';
 import type { Environment } from '../../../config/environment';
 import { configFile } from '../../../config/library';
 import type { Project } from '../../../config/project';
 import type { Waiver } from '../../../config/waiver';
 import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
+import { Acl } from '../../../constructs/vault/acl/acl';
 import { environmentNamed, synthesize } from '../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
+import type { Context } from '../../context';
 import { connectLive } from '../../review/live/connection';
-import { withProgress } from '../../review/live/progress';
-import { counted } from '../../text';
+import { readingStatus } from '../../review/live/reader';
 import type { NewTenant } from '../tenant-new/additions';
 import { checkFree, editsFor, effective, instructions, withTenant, write } from '../tenant-new/registration';
 import { checkTenantName } from '../tenant-new/tenant-source';
 import { writeAll } from '../write-all';
 import type { Adoption } from './adoption';
 import { adoptionOf } from './choose';
+import { leftAloneLines } from './left-alone';
 import { refuseWeakToken } from './needed-policy';
 import { mountPaths, readChosen } from './read-chosen';
-import { adoptedText, firstApplyLines, leftAloneLines, nextSteps, waiverLines } from './report';
 import { tenantFiles, waiversSource } from './tenant-files';
 import { verify } from './verify';
 import { configWithWaivers, waiverInstructions, waiversFor } from './waivers';
 
 interface ImportOptions {
-  readonly env?: string;
-  /** @default true */
-  readonly secrets?: boolean;
+  /** Name of the new tenant. */
+  readonly name: string;
+  /** Paths of secrets engines, and of auth methods with `auth/` in front. */
+  readonly mounts: readonly string[];
+  /** @default - the only environment */
+  readonly environment?: string | undefined;
+  /** Whether to declare KV secrets. @default true */
+  readonly withSecrets?: boolean | undefined;
+}
+
+export interface ImportResult extends Written, Pick<Adoption, 'adopted' | 'leftAlone'> {
+  /** Address of Vault. */
+  readonly address: string;
+  readonly environment: string;
+  /** An adopted path that CI cannot read until the stack `vault` is applied. Undefined if CI can plan the tenant now. */
+  readonly deniedToCi: string | undefined;
 }
 
 /** Writes a tenant that adopts mounts of a running Vault, and adds it to an environment. After an error, nothing is written. */
-export async function importTenant(name: string, mounts: readonly string[], options: ImportOptions): Promise<void> {
+export async function importTenant({ project, identity, io }: Context, options: ImportOptions): Promise<ImportResult> {
+  const { name, mounts, withSecrets = true } = options;
   checkTenantName(name);
   const paths = mountPaths(mounts);
-  const project = loadProject();
   checkFree(name, project);
-  const environment = environmentOf(project, options.env);
+  const environment = environmentOf(project, options.environment);
   const stacks = stacksOf(project, environment);
   // Terraform will import from the namespace of the environment.
   const { vault: existing } = environment.existing;
-  const live = await connectLive({ ...process.env, ...(existing && { VAULT_NAMESPACE: existing.namespace }) }, stacks);
-  const withSecrets = options.secrets ?? true;
-  const { vault, chosen } = await withProgress(live.pace, (say) => readChosen(live, paths, withSecrets, say));
-  refuseWeakToken(vault, paths, withSecrets);
+  const live = await connectLive({
+    identity: existing ? identity.with({ VAULT_NAMESPACE: existing.namespace }) : identity,
+    stacks,
+  });
+  const { vault, chosen } = await io.withStatus((status) =>
+    readChosen(live, paths, withSecrets, readingStatus(live.pace, status)),
+  );
+  refuseWeakToken(io, vault, paths, withSecrets);
   const adoption = adoptionOf(vault, chosen, ownersIn(stacks));
   if (adoption.adopted.size === 0)
     throw new UserError([`Nothing of ${paths.join(', ')} can be imported.`, ...leftAloneLines(adoption)].join('\n'));
 
-  const { files, generated, waivers, byHand } = writeTenant({ name, isImported: true }, environment, project, adoption);
-  console.log(
-    [
-      `${name} adopts ${adoptedText(adoption)} of ${live.vault.address} in ${environment.name}.`,
-      `Wrote ${files.join(', ')}, and ${counted(generated, 'generated file')}.`,
-      ...leftAloneLines(adoption),
-      ...waiverLines(waivers),
-      ...firstApplyLines(adoption),
-      ...(byHand.length > 0 ? ['\nThese files cannot be changed safely by a program. Add:', ...byHand] : []),
-      ...nextSteps(environment.name, stacks, adoption),
-    ].join('\n'),
-  );
+  return {
+    ...writeTenant({ name, isImported: true }, environment, project, adoption),
+    address: live.vault.address,
+    environment: environment.name,
+    adopted: adoption.adopted,
+    leftAlone: adoption.leftAlone,
+    deniedToCi: deniedToCi(stacks, adoption),
+  };
+}
+
+/** @param before Stacks of the environment without the tenant. */
+function deniedToCi(before: readonly SynthesizedStack[], { adopted }: Adoption): string | undefined {
+  const acl = new Acl([...policiesOf(before).values()].filter(({ name }) => name === 'ci-plan'));
+  return [...adopted.keys()].find((path) => !acl.decide({ path, op: 'read' }).allowed);
 }
 
 function environmentOf({ environments }: Project, name: string | undefined): Environment {

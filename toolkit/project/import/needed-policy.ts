@@ -3,6 +3,7 @@ import { UserError } from '../../../constructs/user-error';
 import { PolicyDocument } from '../../../constructs/vault/acl/policy-document';
 import type { PolicyRule } from '../../../constructs/vault/acl/rule';
 import { authKinds } from '../../../constructs/vault/internal/kinds/index';
+import type { Io } from '../../io';
 import { authRules, commonRules } from '../../review/live/least-policy';
 import { printable } from '../../text';
 import { engineRules } from './read-engine';
@@ -19,10 +20,10 @@ export const isForImport = (text: string): boolean => text.startsWith(`# ${headi
  * @param paths The chosen mounts.
  * @throws UserError that names the denied paths.
  */
-export function refuseWeakToken(vault: VaultContents, paths: readonly string[], withSecrets: boolean): void {
+export function refuseWeakToken(io: Io, vault: VaultContents, paths: readonly string[], withSecrets: boolean): void {
   const denied = vault.unreadable.filter(({ reason }) => reason === denial).map(({ path }) => path);
   if (denied.length === 0) return;
-  console.log(neededPolicy(vault, paths, withSecrets));
+  io.print(neededPolicy(vault, paths, withSecrets));
   const named = `${denied.slice(0, 3).join(', ')}${denied.length > 3 ? ` and ${denied.length - 3} more` : ''}`;
   const place = vault.namespace && ` in the namespace ${vault.namespace}`;
   throw new UserError(

@@ -2,9 +2,10 @@ import { denial, type LiveMount, type VaultContents } from '../../../checks/acce
 import { shown } from '../../../constructs/explain';
 import { suggestion } from '../../../constructs/suggestion';
 import { UserError } from '../../../constructs/user-error';
+import type { Status } from '../../io';
 import type { LiveVault } from '../../review/live/connection';
 import { readVault } from '../../review/live/read-vault';
-import { type OnProgress, Reader } from '../../review/live/reader';
+import { Reader } from '../../review/live/reader';
 import { printable } from '../../text';
 import type { Chosen } from './choose';
 import { type LiveEngine, readEngine } from './read-engine';
@@ -30,7 +31,7 @@ export async function readChosen(
   live: LiveVault,
   paths: readonly string[],
   withSecrets: boolean,
-  onProgress: OnProgress,
+  onProgress: Status,
 ): Promise<{ readonly vault: VaultContents; readonly chosen: Chosen }> {
   const vault = await readVault({ ...live, hasNamespaces: false }, onProgress);
   const tables = vault.unreadable.filter(({ path }) => /^sys\/(mounts|auth|policies\/acl\/)$/.test(path));

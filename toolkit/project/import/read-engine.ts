@@ -3,8 +3,9 @@ import type { PolicyRule } from '../../../constructs/vault/acl/rule';
 import { engineKinds } from '../../../constructs/vault/internal/kinds/index';
 import type { ImportedContents } from '../../../constructs/vault/internal/kinds/kind';
 import { engineKind } from '../../../constructs/vault/internal/kinds/lookup';
+import type { Status } from '../../io';
 import { folderRules } from '../../review/live/least-policy';
-import type { OnProgress, Reader } from '../../review/live/reader';
+import type { Reader } from '../../review/live/reader';
 
 export interface NamedData {
   readonly name: string;
@@ -37,7 +38,7 @@ export async function readEngine(
   reader: Reader,
   mount: LiveMount,
   withSecrets: boolean,
-  onProgress: OnProgress,
+  onProgress: Status,
 ): Promise<LiveEngine> {
   const { path } = mount;
   const { config, hasSecrets, items, others = {} } = importedFrom(mount);
@@ -68,7 +69,7 @@ export function engineRules(path: string, mount: LiveMount | undefined, withSecr
   ]);
 }
 
-async function readSecrets(reader: Reader, mount: string, onProgress: OnProgress): Promise<readonly LiveSecret[]> {
+async function readSecrets(reader: Reader, mount: string, onProgress: Status): Promise<readonly LiveSecret[]> {
   let done = 0;
   const secret = async (name: string): Promise<readonly LiveSecret[]> => {
     const data = await reader.read(`${mount}/metadata/${name}`);

@@ -1,139 +1,35 @@
-import { denial } from '../../../checks/access/live/contents';
-import { type LiveFacts, outOfSight, unreadableLines } from '../../../checks/access/live/facts';
-import { originLines } from '../../../checks/access/live/origins';
 import { liveReport } from '../../../checks/access/live/report';
-import { mountOf } from '../../../checks/access/mount-of';
-import { Reaches } from '../../../checks/access/page/reaches';
-import { possibleReaders, readingUsersOf, usersOf } from '../../../checks/access/readers';
 import type { AccessReport } from '../../../checks/access/report';
-import { leftOut, listLimit, overview, readerLines, readersOf, writePage } from '../../../cli/review/access-output';
-import { colour } from '../../../cli/terminal/colour';
-import { findProjectRoot } from '../../../synth/project-root';
-import { paragraph, printable } from '../../text';
-import { type AccessOptions, checkAccessOptions } from '../access/access-options';
-import { connectLive, type LiveVault } from './connection';
-import { leastPolicy } from './least-policy';
-import { withProgress } from './progress';
+import type { Caller, EnvironmentContext } from '../../context';
+import { connectLive } from './connection';
+import { type LeastPolicy, leastPolicy } from './least-policy';
 import { readVault } from './read-vault';
+import { readingStatus } from './reader';
 
-/** Runs `access --live`. Exits with 3 if a part of Vault could not be read. */
-export async function liveAccess(options: AccessOptions): Promise<void> {
-  checkAccessOptions(options);
-  const { env, policy, json, path, html } = options;
-  const program = env === undefined ? undefined : await programOf(env);
-  const vault = await connectLive(process.env, program?.stacks);
-  if (policy) return printPolicy(vault);
-  const report = await withProgress(vault.pace, async (onProgress) =>
-    liveReport(await readVault(vault, onProgress), {
-      address: vault.vault.address,
-      version: vault.version,
-      ...(program && { program }),
-      withOrigins: path !== undefined,
+interface LiveAccessOptions {
+  /** Whether to record where each policy of a login is attached. @default false */
+  readonly withOrigins?: boolean;
+}
+
+/** Reports who can do what in a running Vault. With an environment, the report also has the differences from the program. */
+export async function liveAccess(
+  context: Caller | EnvironmentContext,
+  { withOrigins = false }: LiveAccessOptions = {},
+): Promise<AccessReport> {
+  const live = await connectLive({ stacks: [], ...context });
+  return context.io.withStatus(async (status) => {
+    const onProgress = readingStatus(live.pace, status);
+    return liveReport(await readVault(live, onProgress), {
+      address: live.vault.address,
+      version: live.version,
+      ...('stacks' in context && { program: { environment: context.environment.name, stacks: context.stacks } }),
+      withOrigins,
       onProgress,
-    }),
-  );
-  const live = report.live!;
-  if (!live.complete) process.exitCode = 3;
-  if (path !== undefined) return showReaders(path.replace(/^\/+/, ''), report, json);
-  if (json) return printJson(report);
-  if (html) writePage({ reports: [{ now: report }] });
-  else console.log([overview(report), ...details(live), '', ...hints(live)].join('\n'));
-  console.log(verdict(live).join('\n'));
+    });
+  });
 }
 
-async function programOf(environment: string) {
-  // Imported only for --env, because loading CDKTF and its providers takes longer than reading most Vaults.
-  const { stacks } = (await import('../../../synth/synthesize')).synthesize({ environment });
-  return { environment, stacks: stacks.filter((stack) => stack.environment.name === environment) };
-}
-
-async function printPolicy(vault: LiveVault): Promise<void> {
-  const { hcl, unknown } = await leastPolicy(vault);
-  console.log(`# For strongroom access --live. It allows no write, and no read of a secret.\n${hcl.trimEnd()}`);
-  if (unknown.length === 0) return;
-  process.exitCode = 3;
-  console.error(
-    `This policy is not complete, because the token may not read ${unknown.join(', ')}. Print it again with a token that has it.`,
-  );
-}
-
-function section(title: string, items: readonly (readonly string[])[]): readonly string[] {
-  return items.length > 0 ? ['', colour.yellow(title), ...items.slice(0, listLimit).flat(), ...leftOut(items)] : [];
-}
-
-const item = (text: string): readonly string[] => paragraph('  ', printable(text), 4);
-
-function details({ findings, disabled, differences }: LiveFacts): readonly string[] {
-  const found = findings.map(({ lint, policy, line, path, message }) => [
-    `  ${printable(`${policy}${line ? `:${line}` : ''}: ${lint}${path ? ` "${path}"` : ''}`)}`,
-    ...paragraph('    ', printable(message)),
-  ]);
-  return [
-    ...section('Disabled entities, which have no access', disabled.map(item)),
-    ...section('Findings of the lint', found),
-    ...section('Differences from the program', (differences ?? []).map(item)),
-    ...(differences?.length === 0 ? ['', 'No difference from the program in policies, mounts, roles and groups.'] : []),
-  ];
-}
-
-function hints({ differences }: LiveFacts): readonly string[] {
-  return [
-    'Who can read a secret: npx strongroom access --live --path <path>',
-    'All paths: npx strongroom access --live --html',
-    ...(!differences && findProjectRoot()
-      ? ['Differences from the program: npx strongroom access --live --env <name>']
-      : []),
-  ];
-}
-
-function verdict(live: LiveFacts): readonly string[] {
-  if (live.complete) return [outOfSight(live)];
-  const isRefused = live.unreadable.some(({ reason }) => reason === denial);
-  return [
-    ...section('This answer is not complete. Could not read:', unreadableLines(live).map(item)),
-    ...(isRefused ? ['The policy that it needs: npx strongroom access --live --policy'] : []),
-  ];
-}
-
-/** @param given Any API path, or a secret of KV 2 as `vault kv get` names it. */
-function showReaders(given: string, report: AccessReport, json?: boolean): void {
-  const { environment, mounts } = report;
-  const live = report.live!;
-  const path = Reaches.in(report).pathOf(given)!;
-  const readers = readingUsersOf(path, report);
-  const found = readersOf(path, report, readers);
-  if (json) {
-    const users = usersOf(path, report).map(({ principal: { name, logins }, access: { reaches: _, ...rule } }) => ({
-      principal: name,
-      logins,
-      rule,
-    }));
-    const possible = possibleReaders(path, report).map(({ principal, powers }) => ({
-      principal: principal.name,
-      powers,
-    }));
-    const { complete, unreadable } = live;
-    console.log(JSON.stringify([{ environment, path, complete, unreadable, ...found, users, possible }], null, 2));
-    return;
-  }
-  const isMounted = mountOf(`${path}/`, new Set(mounts.map((mount) => mount.path))) !== undefined;
-  const origins = readers.map(({ principal, access }) => originLines(principal.logins, access.policies));
-  const lines = [
-    colour.bold(`${printable(path)} in ${environment}`),
-    ...(isMounted || !live.complete ? [] : [colour.yellow('Nothing is mounted at this path. Check its spelling.')]),
-    'Can read it:',
-    ...readerLines(found, origins),
-    ...verdict(live),
-  ];
-  console.log(lines.join('\n'));
-}
-
-/** Prints a list with one report, as `access --json` does. Each principal is printed separately, because Node.js limits the length of a string. */
-function printJson({ principals, ...rest }: AccessReport): void {
-  const text = JSON.stringify([{ ...rest, principals: [] }], null, 2);
-  console.log(text.slice(0, text.lastIndexOf('[]') + 1));
-  for (const [index, principal] of principals.entries()) {
-    console.log(`      ${JSON.stringify(principal)}${index < principals.length - 1 ? ',' : ''}`);
-  }
-  console.log('    ]\n  }\n]');
+/** Returns the policy that {@link liveAccess} needs. */
+export async function liveAccessPolicy(context: Caller | EnvironmentContext): Promise<LeastPolicy> {
+  return leastPolicy(await connectLive({ stacks: [], ...context }));
 }

@@ -6,10 +6,14 @@ import type { LiveVault } from './connection';
 import { childrenOf, readMounts } from './read-vault';
 import { Reader } from './reader';
 
+export interface LeastPolicy {
+  readonly hcl: string;
+  /** Paths that the token may not read. If there are any, the policy is not complete. */
+  readonly unknown: readonly string[];
+}
+
 /** Returns the smallest policy that `readVault` needs for this Vault. It is not complete if the token cannot read the `unknown` paths. */
-export async function leastPolicy(
-  top: LiveVault,
-): Promise<{ readonly hcl: string; readonly unknown: readonly string[] }> {
+export async function leastPolicy(top: LiveVault): Promise<LeastPolicy> {
   const policy = new PolicyDocument();
   const unknown: string[] = [];
   const namespaces = [top];

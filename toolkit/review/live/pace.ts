@@ -9,6 +9,8 @@ const patienceMinutes = 10;
 
 /** Limits concurrent requests. When Vault answers with status 429, all requests pause, and the concurrency is halved. */
 export class Pace {
+  /** Called when Vault has throttled a request. */
+  onThrottled: () => void = () => {};
   private window: number = manyConnections;
   private running = 0;
   private readonly waiting: (() => void)[] = [];
@@ -69,5 +71,6 @@ export class Pace {
       );
     }
     this.pausedUntil = Math.max(this.pausedUntil, until);
+    this.onThrottled();
   }
 }

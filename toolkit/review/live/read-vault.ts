@@ -8,15 +8,16 @@ import type {
   VaultContents,
 } from '../../../checks/access/live/contents';
 import { authKind, isDescribedAuthType } from '../../../constructs/vault/internal/kinds/lookup';
+import type { Status } from '../../io';
 import type { LiveVault } from './connection';
-import { type OnProgress, Reader } from './reader';
+import { Reader } from './reader';
 
 /**
  * Reads the configuration of the client's namespace and its descendants. It reads no value of a secret, and writes nothing.
  *
  * @throws UserError if Vault does not answer, is sealed, or refuses the token itself. A denied path is listed in `unreadable` instead.
  */
-export async function readVault(live: LiveVault, onProgress?: OnProgress): Promise<VaultContents> {
+export async function readVault(live: LiveVault, onProgress?: Status): Promise<VaultContents> {
   const reader = new Reader(live.vault, live.pace, onProgress);
   const mounts = await readMounts(reader, 'sys/mounts');
   const auths: LiveAuth[] = [];

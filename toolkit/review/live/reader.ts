@@ -1,11 +1,22 @@
+import pLimit from 'p-limit';
 import { type Data, denial, type Unreadable } from '../../../checks/access/live/contents';
 import { UserError } from '../../../constructs/user-error';
 import { manyConnections } from '../../clients/http';
 import { encodedPath, type VaultClient } from '../../clients/vault';
+import type { Status } from '../../io';
 import type { Pace } from './pace';
 
-/** Called with a line of progress, such as `identity/entity/id: 200 of 20000`. */
-export type OnProgress = (line: string) => void;
+/** Returns a status for lines such as `identity/entity/id: 200 of 20000`. It also shows when requests wait for a rate limit. */
+export function readingStatus(pace: Pace, status: Status): Status {
+  let latest = '';
+  const show = (line = latest): void => {
+    latest = line;
+    status(`Reading Vault. ${line}${pace.isThrottled ? ' (waiting for its rate limit)' : ''}`);
+  };
+  pace.onThrottled = show;
+  show();
+  return show;
+}
 
 /** Reads and lists in one namespace, and sends no other kind of request. It records the paths that it cannot read. */
 export class Reader {
@@ -14,7 +25,7 @@ export class Reader {
   constructor(
     private readonly vault: VaultClient,
     private readonly pace: Pace,
-    private readonly onProgress: OnProgress = () => {},
+    private readonly onProgress: Status = () => {},
   ) {}
 
   /**
@@ -52,20 +63,15 @@ export class Reader {
   /** Reads every object in a folder. */
   async each<T>(folder: string, convert: (data: Data, name: string) => T): Promise<readonly T[]> {
     const names = await this.list(folder);
-    const found: (T | undefined)[] = names.map(() => undefined);
-    let [next, done] = [0, 0];
-    const work = async () => {
-      while (next < names.length) {
-        const index = next++;
-        const data = await this.read(`${folder}/${names[index]}`);
-        if (data) found[index] = convert(data, names[index]!);
-        this.onProgress(`${this.vault.namespace}${folder}: ${++done} of ${names.length}`);
-      }
+    const limit = pLimit(manyConnections);
+    let done = 0;
+    const readObject = async (name: string): Promise<T | undefined> => {
+      const data = await this.read(`${folder}/${name}`);
+      this.onProgress(`${this.vault.namespace}${folder}: ${++done} of ${names.length}`);
+      return data && convert(data, name);
     };
-    await Promise.all(Array.from({ length: manyConnections }, work)).finally(() => {
-      // After an error, the other workers stop too.
-      next = names.length;
-    });
-    return found.filter((one) => one !== undefined);
+    // After an error, the requests that wait are not sent.
+    const found = await Promise.all(names.map((name) => limit(readObject, name))).finally(limit.clearQueue);
+    return found.filter((object) => object !== undefined);
   }
 }

@@ -1,8 +1,8 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { importCommand } from '../../../../cli/project/import';
 import { synthesize } from '../../../../synth/synthesize';
 import { withChangedDraft } from '../../../../toolkit/project/draft';
-import { importTenant } from '../../../../toolkit/project/import/import';
 import { environmentSource } from '../../../../toolkit/project/source-text';
 import { emptyFolder, linkPackages, printedBy, runNew } from '../../../cli/new-project';
 import { restoreAfterEach, testUnless } from '../../../conditions';
@@ -23,7 +23,7 @@ testUnless(withoutVault)('an environment with nothing but an existing Vault adop
     const { data } = await vault.root.expect('GET', 'auth/token/lookup-self', { seconds: 60 });
     Object.assign(process.env, { VAULT_ADDR: vault.root.address, VAULT_TOKEN: data.id });
     process.chdir(root);
-    expect(await printedBy(() => importTenant('wiki', ['secret'], { secrets: false }))).toContain(
+    expect(await printedBy(() => importCommand('wiki', ['secret'], { secrets: false }))).toContain(
       'wiki adopts 1 mount',
     );
     const { stacks, warnings } = withChangedDraft(root, new Map(), (project) => synthesize({ project }));

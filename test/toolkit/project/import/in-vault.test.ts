@@ -1,8 +1,10 @@
 // Imports the untidy Vault, and applies the tenant with the policies of CI. Each test continues with the state of the one before.
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
+import { importCommand } from '../../../../cli/project/import';
 import { libraryRoot } from '../../../../config/library';
 import { checksumsVariable } from '../../../../synth/provider-checksums';
 import { synthesize } from '../../../../synth/synthesize';
@@ -10,8 +12,8 @@ import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { Terraform } from '../../../../toolkit/clients/terraform';
 import type { VaultClient } from '../../../../toolkit/clients/vault';
 import { refusePlan } from '../../../../toolkit/deploy/apply/refused-plans';
+import { Identity } from '../../../../toolkit/identity';
 import { withChangedDraft } from '../../../../toolkit/project/draft';
-import { importTenant } from '../../../../toolkit/project/import/import';
 import { mountPaths, readChosen } from '../../../../toolkit/project/import/read-chosen';
 import { connectLive } from '../../../../toolkit/review/live/connection';
 import { changedResources } from '../../../../toolkit/review/plan/changed-resource';
@@ -63,11 +65,11 @@ async function tokenWith(server: VaultClient, name: string, policy: unknown): Pr
   return (await server.expect('POST', 'auth/token/create-orphan', { body, seconds: 60 })).auth.client_token;
 }
 
-async function run(token: string, ...args: Parameters<typeof importTenant>): Promise<string> {
+async function run(token: string, ...args: Parameters<typeof importCommand>): Promise<string> {
   Object.assign(process.env, vault.variables, { VAULT_TOKEN: token });
   const before = process.cwd();
   process.chdir(root);
-  return printedBy(() => importTenant(...args)).finally(() => process.chdir(before));
+  return printedBy(() => importCommand(...args)).finally(() => process.chdir(before));
 }
 
 withVault('after an error, nothing is written', async () => {
@@ -104,7 +106,12 @@ let neededPolicy: string;
 
 withVault('a weak token gets a policy that reads as much as root does, but no value and no role ID', async () => {
   const readWith = async (token: string) =>
-    readChosen(await connectLive({ ...vault.variables, VAULT_TOKEN: token }), mountPaths(mounts), true, () => {});
+    readChosen(
+      await connectLive({ identity: new Identity({ ...vault.variables, VAULT_TOKEN: token }), stacks: [] }),
+      mountPaths(mounts),
+      true,
+      () => {},
+    );
   const closed = ['shop/data/checkout/stripe', 'legacy/ftp', 'db/creds/reader', 'auth/approle/role/backup/role-id'];
   neededPolicy = await printedPolicy(reading('sys/mounts', 'sys/auth'), 'auth/approle/role/, auth/aws-eu/role/');
   expect(neededPolicy).not.toMatch(/"(legacy|auth\/\+)\//);

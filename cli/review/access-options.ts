@@ -1,4 +1,4 @@
-import { UserError } from '../../../constructs/user-error';
+import { UserError } from '../../constructs/user-error';
 
 export interface AccessOptions {
   readonly live?: boolean;
