@@ -8,7 +8,7 @@ import { principalWith } from './path-rules';
 const readsMetadata: MountRules = (mount) =>
   Object.fromEntries(Object.keys(inEngines('metadata')(mount)).map((path) => [path, ['read']]));
 
-/** The daily compliance job. It reads what checks/compliance/checks.ts compares, and no secret values. */
+/** The daily compliance job. It reads what checks/compliance compares, and no secret values. */
 export function compliance(scope: Construct, mounts: MountAccess): Principal {
   const principal = principalWith(scope, complianceJobName, {
     'sys/audit': ['read', 'sudo'],

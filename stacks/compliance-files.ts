@@ -7,6 +7,7 @@ import { escaped, unescaped } from '../constructs/terraform/templates';
 import { KvSecret } from '../constructs/vault/engines/kv-secret';
 import { Principal } from '../constructs/vault/principal';
 import { declaredLogins } from './declared-logins';
+import { inputsOf, vaultResourcesIn } from './resource-reader';
 
 /**
  * Files of the compliance job: its program, and what it expects in Vault.
@@ -28,10 +29,21 @@ export function declaredIn(environment: string, insideVault: readonly IConstruct
     else if (one instanceof KvSecret && one.rotation)
       rotationDays[one.metadataPath] = one.rotation.toSeconds() / 86_400;
   }
+  for (const { resource, reader } of vaultResourcesIn(insideVault)) {
+    const { type, argument } = inputsOf(resource);
+    const name = type === 'vault_policy' && reader.text(argument('name'));
+    if (name && !name.includes('${') && !Object.hasOwn(policies, name))
+      policies[name] = checksumOf(String(argument('policy')));
+  }
   const secrets = insideVault
     .filter((one) => one instanceof KvSecret)
     .map(({ source, fields }) => ({ mount: source.mount, name: source.path, fields: Object.keys(fields) }));
   return { environment, policies, logins, rotationDays, secrets, issuers: issuersIn(insideVault) };
+}
+
+/** Returns the checksum of a raw policy. It is empty if the text has an expression that is not an accessor. */
+function checksumOf(policy: string): string {
+  return /(?<!\$|identity\.entity\.aliases\.)\$\{/.test(policy) ? '' : fingerprint(unescaped(policy));
 }
 
 /** Leaves out roles whose mount or issuer only Terraform knows. A lifetime that is not a number of seconds counts as none. */

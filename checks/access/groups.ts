@@ -16,7 +16,7 @@ type Member = { readonly role: SynthesizedElement } | { readonly method: string;
 
 /** A group, or an entity. */
 interface Node {
-  readonly kind: string;
+  readonly kind: 'group' | 'entity';
   readonly name: string;
   readonly policies: Set<string>;
   /** Groups that have this node as a member. */
@@ -57,14 +57,14 @@ export function nodesOf(stacks: readonly SynthesizedStack[]): readonly Node[] {
   for (const stack of stacks) {
     const references = new References(stack);
     /** @param id Attribute of the group or entity, or its name. */
-    const nodeOf = (kind: string, id: unknown): Node => {
+    const nodeOf = (kind: Node['kind'], id: unknown): Node => {
       const config = references.element(id)?.config;
       const name = references.text(config?.['name'] ?? config?.[`${kind}_name`] ?? id);
       const node = nodes.get(`${kind} ${name}`) ?? { kind, name, policies: new Set(), parents: new Set(), members: [] };
       nodes.set(`${kind} ${name}`, node);
       return node;
     };
-    for (const kind of ['group', 'entity']) {
+    for (const kind of ['group', 'entity'] as const) {
       for (const { config } of stack.resources(`vault_identity_${kind}`)) {
         const node = nodeOf(kind, config['name']);
         for (const policy of policiesIn(config, references)) node.policies.add(policy);

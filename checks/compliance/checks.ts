@@ -1,8 +1,6 @@
-import { builtInPolicies, fingerprint, type Role } from '../../constructs/compliance/declared';
-import { authKind } from '../../constructs/vault/internal/kinds/lookup';
-import { roleKey } from '../../constructs/vault/internal/kinds/roles';
 import { authority } from './authorities';
-import type { ComplianceCheck, Read } from './check';
+import type { ComplianceCheck } from './check';
+import { logins, policies } from './drift';
 import { failure, judge, ok } from './finding';
 import { rotation, secrets } from './secrets';
 
@@ -65,98 +63,7 @@ const shares: ComplianceCheck = {
   },
 };
 
-const policies: ComplianceCheck = {
-  id: 'policies',
-  why: 'Nobody has reviewed the access that a policy gives if it is not in the program.',
-  run: async (read, declared) => {
-    const names = (await list(read, 'sys/policies/acl')).filter((name) => !builtInPolicies.includes(name));
-    const differences = await compare(names, declared.policies, '', async (name, expected) => {
-      const { data } = await read(`sys/policies/acl/${name}`);
-      return fingerprint(data.policy) === expected ? [] : [`${name} has other rules`];
-    });
-    return judge(differences, `${names.length} as in the program`, undo(declared.environment));
-  },
-};
-
-/** Limit of the server, which an auth method can override. */
-const MAX_TTL_SECONDS = 24 * 3600;
-
-const logins: ComplianceCheck = {
-  id: 'logins',
-  why: 'The roles of auth methods decide what a token can do, and for how long.',
-  run: async (read, declared) => {
-    const { data: mounts } = await read('sys/auth');
-    const paths = Object.keys(mounts).map((path) => path.slice(0, -1));
-    const differences = await compare(paths, { token: {}, ...declared.logins }, 'auth/', async (path, roles) => {
-      const { type, config } = mounts[`${path}/`];
-      const longest = Math.max(config.default_lease_ttl, config.max_lease_ttl);
-      return [
-        ...(longest > MAX_TTL_SECONDS ? [`auth/${path} allows tokens for ${longest} s`] : []),
-        ...(await roleDifferences(read, `auth/${path}`, type, roles)),
-      ];
-    });
-    return judge(differences, `${paths.length} auth methods as in the program`, undo(declared.environment));
-  },
-};
-
-async function roleDifferences(
-  read: Read,
-  mount: string,
-  type: string,
-  declared: Readonly<Record<string, Role>>,
-): Promise<readonly string[]> {
-  const kind = authKind(type);
-  const missing = new Map(Object.entries(declared));
-  const differences: string[] = [];
-  for (const folder of kind.roleFolders) {
-    for (const name of await list(read, `${mount}/${folder}`)) {
-      const [path, key] = [`${mount}/${folder}/${name}`, roleKey(kind, folder, name)];
-      const role = missing.get(key);
-      missing.delete(key);
-      if (role) differences.push(...fieldDifferences(path, (await read(path)).data, role));
-      else differences.push(`${path} is not in the program`);
-    }
-  }
-  const pathOf = (key: string): string => (key.includes('/') ? key : `${kind.roleFolders[0]}/${key}`);
-  return [...[...missing.keys()].map((key) => `${mount}/${pathOf(key)} is missing`), ...differences];
-}
-
-function fieldDifferences(path: string, data: Readonly<Record<string, unknown>>, role: Role): readonly string[] {
-  // Vault returns a list in any order, or as text with commas.
-  const comparable = (value: unknown): string =>
-    String(value ?? '')
-      .toLowerCase()
-      .split(',')
-      .sort()
-      .join();
-  return Object.entries(role)
-    .filter(([field, value]) => comparable(data[field]) !== comparable(value))
-    .map(([field, value]) => `${path} has ${field} ${JSON.stringify(data[field])} instead of ${JSON.stringify(value)}`);
-}
-
 export const complianceChecks = { seal, audit, tls, shares, policies, logins, rotation, secrets, authority } as const;
 
 const redeploy = (environment: string) =>
   `deploy the stack ${environment}-vault-server, then run: npx strongroom roll ${environment}`;
-
-const undo = (environment: string) =>
-  `find the change in the audit log, and undo it; if the program has changed, run: npx strongroom apply ${environment}`;
-
-async function list(read: Read, path: string): Promise<readonly string[]> {
-  return (await read(`${path}?list=true`))?.data.keys ?? [];
-}
-
-/** Lists the names that only Vault or only the program has, and the differences of all others. */
-async function compare<Expected>(
-  found: readonly string[],
-  declared: Readonly<Record<string, Expected>>,
-  prefix: string,
-  differences: (name: string, expected: Expected) => Promise<readonly string[]>,
-): Promise<readonly string[]> {
-  const all = Object.keys(declared).flatMap((name) => (found.includes(name) ? [] : `${prefix}${name} is missing`));
-  for (const name of found) {
-    if (Object.hasOwn(declared, name)) all.push(...(await differences(name, declared[name]!)));
-    else all.push(`${prefix}${name} is not in the program`);
-  }
-  return all;
-}

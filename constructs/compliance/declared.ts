@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 /** What the program declares inside the Vault of an environment. It contains no secrets. */
 export interface Declared {
   readonly environment: string;
-  /** {@link fingerprint} of each policy, by name. */
+  /** {@link fingerprint} of each policy, by name. Empty if only Terraform can compute its text. */
   readonly policies: Readonly<Record<string, string>>;
   /** Roles by name, for the path of each auth method. A role outside the method's first folder has its path: `users/al`. */
   readonly logins: Readonly<Record<string, Readonly<Record<string, Role>>>>;

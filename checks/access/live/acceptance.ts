@@ -1,7 +1,7 @@
 import { groupBy } from '../../../constructs/vault/acl/group-by';
 import type { AuthKind } from '../../../constructs/vault/internal/kinds/kind';
+import { listIn } from '../../comparison/fields';
 import type { Data, LiveAlias } from './contents';
-import { listIn } from './policies';
 import { matchesGlob, type Role } from './roles';
 
 /** Whether the owner of an entity alias can log in with a role. Undefined if that depends on claims or labels that Vault does not store. */

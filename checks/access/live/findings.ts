@@ -6,10 +6,10 @@ import { meet, withSlash } from '../../../constructs/vault/acl/overlap';
 import { patternOf } from '../../../constructs/vault/acl/pattern';
 import { PatternIndex } from '../../../constructs/vault/acl/pattern-index';
 import { review } from '../../../constructs/vault/acl/review';
+import { policiesOf, policyNames } from '../../comparison/fields';
 import { mountOf } from '../mount-of';
-import { isCeiling, type ParsedPolicies, type ParsedPolicy, policyNames, type Scope } from './policies';
+import { isCeiling, type ParsedPolicies, type ParsedPolicy, type Scope } from './policies';
 import type { LivePrincipal } from './principals';
-import { policiesOf } from './roles';
 import { allPolicies } from './tokens';
 
 type Finding = FindingOf<string>;

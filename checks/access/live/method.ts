@@ -1,9 +1,10 @@
 import { groupBy } from '../../../constructs/vault/acl/group-by';
 import type { AuthKind } from '../../../constructs/vault/internal/kinds/kind';
 import { authKind } from '../../../constructs/vault/internal/kinds/lookup';
+import { listIn } from '../../comparison/fields';
 import { accepts, candidatesAmong } from './acceptance';
 import type { LiveAlias, LiveAuth } from './contents';
-import { listIn, type Scope } from './policies';
+import type { Scope } from './policies';
 import { fromParts, hasDirectory, isUser, keyAt, type Role, rolesOf } from './roles';
 
 /** Fields of an alias as templates name them, such as `name` or `metadata.role`. */

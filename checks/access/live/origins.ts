@@ -1,7 +1,7 @@
+import { policyNames } from '../../comparison/fields';
 import type { Login, PolicyOrigin } from '../logins';
 import type { Group, Groups } from './identities';
 import type { Method } from './method';
-import { policyNames } from './policies';
 
 /** Finds the policies that the members of a group get from it, and from the groups that contain it. */
 export class GroupOrigins {

@@ -16,17 +16,6 @@ export function scopesOf(top: VaultContents): readonly Scope[] {
   return namespacesIn(top).map((contents) => ({ prefix: contents.namespace.slice(top.namespace.length), contents }));
 }
 
-/** Parses a list field of Vault's API, which is an array or a comma-separated string. */
-export function listIn(value: unknown): readonly string[] {
-  const items = typeof value === 'string' ? value.split(',') : Array.isArray(value) ? value : [];
-  return items.map((item) => String(item).trim()).filter(Boolean);
-}
-
-/** Parses a list of policy names. They are returned in lower case, because Vault ignores their case. */
-export function policyNames(value: unknown): readonly string[] {
-  return listIn(value).map((name) => name.toLowerCase());
-}
-
 export interface ParsedPolicy extends Policy {
   readonly namespace: string;
   /** The expressions inside its `{{…}}` templates, such as `identity.entity.name`. */

@@ -1,8 +1,9 @@
 import { authKind } from '../../../constructs/vault/internal/kinds/lookup';
+import { listIn, policiesOf, policyNames } from '../../comparison/fields';
 import { conditionsIn } from '../logins';
 import { accountArguments } from '../method-logins';
 import type { Data, LiveAuth, LiveRole } from './contents';
-import { listIn, policyNames, type Scope } from './policies';
+import type { Scope } from './policies';
 
 /** A way to log in at an auth method. Its policies do not include those of the entity and its identity groups. */
 export interface Role {
@@ -29,12 +30,6 @@ export function rolesOf(auth: LiveAuth, scope: Scope): readonly Role[] {
   if (auth.type === 'token') return auth.roles.flatMap((role) => tokenRoles(role, scope));
   if (hasDirectory(auth)) return directoryRoles(auth);
   return auth.roles.map((role) => roleOf(role, withDefault(policiesOf(role.data), role.data)));
-}
-
-/** Returns the policy names of a role. The field `policies` is deprecated, and the GitHub method uses the field `value`. */
-export function policiesOf(data: Data): readonly string[] {
-  const lists = ['token_policies', 'policies', 'value', 'allowed_policies'].map((field) => policyNames(data[field]));
-  return lists.find((names) => names.length > 0) ?? [];
 }
 
 function withDefault(policies: readonly string[], settings: Data): readonly string[] {

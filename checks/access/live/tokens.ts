@@ -1,10 +1,11 @@
 import { groupBy } from '../../../constructs/vault/acl/group-by';
+import { listIn, policyNames } from '../../comparison/fields';
 import type { Login, PolicyOrigin } from '../logins';
 import type { LiveAlias, LiveEntity } from './contents';
 import { type Group, Groups, type Who } from './identities';
 import { Method } from './method';
 import { GroupOrigins } from './origins';
-import { listIn, type ParsedPolicies, policyNames, type Scope } from './policies';
+import type { ParsedPolicies, Scope } from './policies';
 import { fromParts, type Role } from './roles';
 
 /** A kind of token: the login that creates it, and its identity. */

@@ -1,14 +1,10 @@
-import { loginsOf } from '../../../checks/access/logins';
-import { mountsOf } from '../../../checks/access/mounts';
-import { policiesOf } from '../../../checks/access/principals';
-import { builtInPolicies } from '../../../constructs/compliance/declared';
+import { declaredObjects } from '../../../checks/access/declared-objects';
+import { compare } from '../../../checks/comparison/compare';
+import { apiPath, listLogins, listNamed } from '../../../checks/comparison/list-objects';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { VaultClient } from '../../clients/vault';
 import { lookUpAccessor } from '../../operate/root/root-token';
 import { printable } from '../../text';
-
-/** Folders in which auth methods keep what can log in. */
-const kinds = ['role', 'users', 'groups', 'certs', 'map/teams', 'map/users'];
 
 /**
  * Everything in a new Vault that lets someone in, and that its stack does not declare. Someone may have added it while a root token was valid:
@@ -25,28 +21,10 @@ export async function undeclared(
     const { status, body } = await vault.call('GET', `${path}?list=true`, { token });
     return status === 200 ? body.data.keys : [];
   };
-  const policies = [...policiesOf([stack]).keys(), ...builtInPolicies];
-  const groups = stack.resources('vault_identity_group').map(({ config }) => config['name']);
-  const declared = new Set([
-    ...[...mountsOf([stack]), ...loginsOf([stack])].map((one) => ('path' in one ? one.path : one.at)),
-    ...policies.map((name) => `sys/policies/acl/${name}`),
-    ...groups.map((name) => `identity/group/name/${name}`),
-  ]);
-
   const { data: methods } = await vault.expect('GET', 'sys/auth', { token });
-  const mounts = Object.keys(methods).map((path) => `auth/${path.replace(/\/$/, '')}`);
-  const folders = [
-    'sys/policies/acl',
-    'identity/group/name',
-    ...mounts.flatMap((mount) =>
-      mount === 'auth/token' ? [`${mount}/roles`] : kinds.map((kind) => `${mount}/${kind}`),
-    ),
-  ];
-  const found = await Promise.all(
-    folders.map(async (folder) => (await list(folder)).map((name) => `${folder}/${name}`)),
-  );
+  const found = await Promise.all([listLogins(list, methods), listNamed(list, 'policy'), listNamed(list, 'group')]);
   return [
-    ...[...mounts, ...found.flat()].filter((path) => !declared.has(path)),
+    ...compare(found.flat(), declaredObjects([stack])).undeclared.map(apiPath),
     ...(await orphans(vault, token, await list('auth/token/accessors'))),
   ].map(printable);
 }

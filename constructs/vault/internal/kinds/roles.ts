@@ -36,9 +36,9 @@ export const loginRole: ResourceDescription = {
   ],
 };
 
-/** Returns a key that is unique among the roles of an auth method: the name in its first folder, else the path. Vault ignores the case. */
+/** Returns a key that is unique among the roles of an auth method: a plain name in its first folder, else the path. Vault ignores the case. */
 export function roleKey({ roleFolders }: AuthKind, folder: string, name: string): string {
-  return (folder === roleFolders[0] ? name : `${folder}/${name}`).toLowerCase();
+  return (folder === roleFolders[0] && !name.includes('/') ? name : `${folder}/${name}`).toLowerCase();
 }
 
 export const attachPolicies = 'attach policies to a role, then log in with it';
