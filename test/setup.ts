@@ -1,4 +1,7 @@
 import { appendFileSync, readFileSync } from 'node:fs';
+import { HOME } from './home';
+
+process.env['HOME'] = HOME;
 
 // With the user's folder of charts, the stacks would be other ones.
 delete process.env['STRONGROOM_CHARTS'];

@@ -37,14 +37,14 @@ export function addDeployCommands(program: Command): void {
   command(
     program,
     'apply',
-    'apply the stacks of an environment, in the order of their dependencies. The stacks inside Vault need VAULT_TOKEN',
+    'apply the stacks of an environment, in the order of their dependencies. The stacks inside Vault need a login to Vault',
     'apply dev',
   )
     .summary('apply the stacks of an environment')
     .argument(...environment)
     .argument(
       '[stack...]',
-      'only these stacks, such as network or tenant-shop (default: all but bootstrap; without VAULT_TOKEN, only those outside Vault)',
+      'only these stacks, such as network or tenant-shop (default: all but bootstrap; without a login to Vault, only those outside Vault)',
     )
     .option(
       '--saved',

@@ -10,6 +10,7 @@ import type { VaultClient } from '../../toolkit/clients/vault';
 import type { Tool } from '../../toolkit/toolchain/tool';
 import { awsAccess } from '../context';
 import { Skip } from '../e2e/results';
+import { HOME } from '../home';
 import { Authority } from '../servers/authority';
 import { awsVariables } from '../servers/moto';
 import { auditDevices, readVault } from '../servers/vault-config';
@@ -116,7 +117,7 @@ export class Region {
    */
   async run(lines: string, variables: Readonly<Record<string, string>>, typed = ''): Promise<string> {
     const environment = {
-      ...{ PATH: process.env['PATH'], HOME: process.env['HOME'], NO_COLOR: '1' },
+      ...{ PATH: process.env['PATH'], HOME, NO_COLOR: '1' },
       ...awsVariables(this.aws.url),
       CDKTF_OUTDIR: join(this.world.folder, 'regions', 'cli.out'),
       VAULT_ADDR: this.nodes.all[0]!.address,

@@ -2,6 +2,7 @@ import { equal, ok } from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Say } from '../e2e/results';
+import { HOME } from '../home';
 import { awsVariables } from '../servers/moto';
 import { blocksOf } from './disaster-recovery';
 import type { Drill, Observed } from './drill';
@@ -62,7 +63,7 @@ async function saveAndRestore(world: World, VAULT_ADDR: string, VAULT_TOKEN: str
   writeFileSync(peaks, '');
   const record = `require('node:fs').appendFileSync(${JSON.stringify(peaks)}, process.resourceUsage().maxRSS + '\\n')`;
   writeFileSync(recorder, `process.on('exit', () => ${record});`);
-  const { PATH, HOME } = process.env;
+  const { PATH } = process.env;
   const env = {
     ...{ PATH, HOME, ...awsVariables(world.aws.url), ...(await world.variables()), VAULT_ADDR, VAULT_TOKEN },
     ...{ VAULT_TOKEN_RESTORED: world.rootToken, NODE_OPTIONS: `--require ${JSON.stringify(recorder)}` },

@@ -1,6 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { HOME } from '../home';
 
 const root = resolve(__dirname, '../..');
 
@@ -18,7 +19,7 @@ export class Terminal {
       typeof command === 'string' ? ['bash', '-c', command] : [process.execPath, join(root, 'cli/bin.js'), ...command];
     this.program = spawn(program!, args, {
       cwd: root,
-      env: { PATH: process.env['PATH'], HOME: process.env['HOME'], NO_COLOR: '1', ...env },
+      env: { PATH: process.env['PATH'], HOME, NO_COLOR: '1', ...env },
     });
     for (const stream of [this.program.stdout, this.program.stderr])
       stream.on('data', (printed) => {
