@@ -11,11 +11,12 @@ import { random } from '../../constructs/vault/engines/kv-field';
 import { Workload } from '../../constructs/vault/workload';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import type { ResourceChange } from '../../toolkit/clients/terraform';
-import { reach } from '../../toolkit/clients/vault-connection';
+import { vaultClient } from '../../toolkit/clients/vault-connection';
 import { findLogin } from '../../toolkit/deploy/init/login';
 import { existingVault } from '../../toolkit/deploy/preflight/checks/existing-vault';
 import { findWaiting, seedWaiting } from '../../toolkit/deploy/seed/seed';
 import { seedablesOf } from '../../toolkit/deploy/seed/seedables';
+import { Identity } from '../../toolkit/identity';
 import { checks, runCheck } from '../../toolkit/operate/doctor/doctor';
 import { mendedBy } from '../../toolkit/review/plan/planned-stack';
 import { installProvider, requirements, terraform } from '../changes/lab/terraform';
@@ -159,7 +160,7 @@ withVault(
     expect(await run('apply', inside[1]!, auth.client_token)).not.toEqual([]);
     expect(await run('plan', inside[1]!, auth.client_token)).toEqual([]);
 
-    const { vault } = reach(stacks, variablesOf(administrator));
+    const { vault } = vaultClient({ stacks, identity: new Identity(variablesOf(administrator)) });
     const { waiting } = await findWaiting(vault, seedablesOf(stacks));
     expect(await seedWaiting(vault, waiting, new Map())).toMatchObject([{ path: 'billing/api', state: 'seeded' }]);
     expect(await read('auth/eks/role/billing-api')).toMatchObject({ token_policies: ['billing-api'] });
@@ -207,7 +208,9 @@ withVault('a tenant that imports a mount is planned after the policy of CI cover
 
 test('clients use the namespace of the environment', () => {
   const atHcp = synthesizeOnly({ ...hosted, existing: { vault: { ...hosted.existing.vault, namespace: 'admin' } } });
-  expect([stacks, atHcp.stacks].map((own) => reach(own, {}).vault.namespace)).toEqual(['', 'admin/']);
+  expect(
+    [stacks, atHcp.stacks].map((own) => vaultClient({ stacks: own, identity: new Identity({}) }).vault.namespace),
+  ).toEqual(['', 'admin/']);
 });
 
 test('doctor skips the checks of servers and of the cluster, with the reason', async () => {

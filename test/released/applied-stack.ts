@@ -1,8 +1,8 @@
 import { emulatedAccount } from '../../bench/emulated-account';
+import { projectContext } from '../../cli/context';
 import { stateBucket, stateKey } from '../../stacks/names';
 import { SynthesizedStack } from '../../synth/synthesized-stack';
 import { ApplyRecords } from '../../toolkit/review/plan/apply-records';
-import { targetOf } from '../context';
 import { example } from '../example/project';
 import { useAws } from '../servers/moto';
 import { Folder } from '../toolkit/review/check/small-project';
@@ -23,5 +23,5 @@ export async function appliedStack() {
   const { root } = new Folder().write({ 'cdk.tf.json': JSON.stringify(json), 'assets/chart/Chart.yaml': 'name: a' });
   const identity = stackNamed('shop', { environment: 'prod', dependencies: ['vault'] });
   const stack = new SynthesizedStack({ ...identity, directory: root }, json);
-  return { ...aws, stack, records: new ApplyRecords(targetOf(environment), [stack]) };
+  return { ...aws, stack, records: new ApplyRecords({ ...projectContext(), environment }, [stack]) };
 }

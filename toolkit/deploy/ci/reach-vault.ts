@@ -6,7 +6,7 @@ import { releaseName } from '../../../constructs/vault-server/names';
 import { publishedCaName } from '../../../constructs/vault-server/published-ca';
 import { platform } from '../../../stacks/names';
 import { logInToCluster } from '../../clients/kubectl';
-import { VaultClient } from '../../clients/vault';
+import { vaultClient } from '../../clients/vault-connection';
 import type { EnvironmentContext } from '../../context';
 import type { Identity, Variables } from '../../identity';
 
@@ -40,11 +40,11 @@ export async function reachVault(context: EnvironmentContext): Promise<VaultRout
   const identity = kubectl.identity.with(trust(context, ca));
   if (environment.vault.loadBalancer) return { identity };
 
+  const forwarded = identity.with({ VAULT_ADDR: `https://127.0.0.1:${PORT}` });
+  const { vault } = vaultClient({ identity: forwarded, stacks: [] });
   const start = () => kubectl.portForward(namespace, `service/${releaseName}-active`, 8200, PORT);
   let forward = await start();
   let needed = true;
-  const address = `https://127.0.0.1:${PORT}`;
-  const vault = new VaultClient(address, ca);
   // A port-forward ends when a connection is reset. If an apply replaces the node of its pod, it hangs instead.
   const renewing = (async () => {
     while (needed) {
@@ -59,7 +59,7 @@ export async function reachVault(context: EnvironmentContext): Promise<VaultRout
     needed = false;
     await Promise.all([forward.stop(), renewing]);
   };
-  return { identity: identity.with({ VAULT_ADDR: address }), close };
+  return { identity: forwarded, close };
 }
 
 /** Writes a CA to a file, and returns the variable that names it. */
