@@ -37,6 +37,8 @@ export interface RestoreOptions extends SnapshotOptions {
 }
 
 export interface VerifiedSnapshot extends Omit<StoredSnapshot, 'archive'>, SnapshotFacts {
+  /** The result is printed as JSON, so it must not have the data. */
+  readonly archive?: never;
   /** Alias or ARN of the KMS key that unseals it. */
   readonly sealKey: string;
 }
