@@ -10,7 +10,7 @@ export function checkImports(installed: string): string {
   const declared = Object.keys({ ...dependencies, ...peerDependencies });
   const files = readdirSync(join(installed, 'dist'), { recursive: true, encoding: 'utf8' })
     // No public type refers to those of the commands.
-    .filter((file) => /^(?!bundles).*\.js$|^(?!cli|region).*\.d\.ts$/.test(file))
+    .filter((file) => /^(?!bundles).*\.js$|^(?!cli|toolkit|region).*\.d\.ts$/.test(file))
     .map((file) => join(installed, 'dist', file));
   const missing = files.flatMap((file) => {
     const exists = (name: string) =>
