@@ -5,8 +5,9 @@ import { S3BucketPolicy } from '@cdktf/provider-aws/lib/s3-bucket-policy';
 import { SecretsmanagerSecret } from '@cdktf/provider-aws/lib/secretsmanager-secret';
 import { type App, Aspects } from 'cdktf';
 import type { Environment } from '../config/environment';
+import type { Project } from '../config/project';
 import { addStacks } from '../stacks/environment-stacks';
-import { inFolder, loadProject } from './load-project';
+import { inFolder } from './load-project';
 import { type Synthesis, synthesizeApp } from './synthesize-app';
 
 interface Deletable extends Synthesis {
@@ -20,7 +21,7 @@ interface Deletable extends Synthesis {
  *
  * @param outdir Not the folder of other commands: nobody must apply these stacks by mistake.
  */
-export function synthesizeDeletable(environment: Environment, outdir: string): Deletable {
+export function synthesizeDeletable(project: Project, environment: Environment, outdir: string): Deletable {
   const changed = new Set<string>();
   const visit = (node: unknown) => {
     if (node instanceof KmsKey || node instanceof KmsReplicaKey || node instanceof S3BucketPolicy) {
@@ -34,7 +35,6 @@ export function synthesizeDeletable(environment: Environment, outdir: string): D
     changed.add(`${node.terraformResourceType}.${node.friendlyUniqueId}`);
   };
   const add = (app: App) => {
-    const project = loadProject();
     inFolder(project.root, () => addStacks(app, { ...environment, disposable: true }, project));
     for (const stack of app.node.children) Aspects.of(stack).add({ visit });
   };

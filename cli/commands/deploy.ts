@@ -15,9 +15,7 @@ export function addDeployCommands(program: Command): void {
     .argument(...environment)
     .option(...json)
     .option(...strict)
-    .action(async (name, options) =>
-      (await import('../../toolkit/deploy/preflight/preflight')).preflight(name, options),
-    );
+    .action(async (name, options) => (await import('../deploy/preflight')).preflightCommand(name, options));
 
   command(
     program,
@@ -30,9 +28,7 @@ export function addDeployCommands(program: Command): void {
     .option('--plan', 'show what would change, and change nothing')
     .option('--yes', 'do not ask for confirmation')
     .option(...json)
-    .action(async (name, options) =>
-      (await import('../../toolkit/deploy/bootstrap/bootstrap')).bootstrap(name, options),
-    );
+    .action(async (name, options) => (await import('../deploy/bootstrap')).bootstrapCommand(name, options));
 
   command(
     program,
@@ -122,8 +118,8 @@ export function addDeployCommands(program: Command): void {
     .option('--yes', 'do not ask for confirmation. Disposable environments only')
     .action(async (name, stack, options) =>
       stack === undefined
-        ? (await import('../../toolkit/deploy/destroy/destroy')).destroy(name, options)
-        : (await import('../../toolkit/deploy/destroy/destroy-stack')).destroyStack(name, stack, options),
+        ? (await import('../deploy/destroy')).destroyCommand(name, options)
+        : (await import('../deploy/destroy')).destroyStackCommand(name, stack, options),
     );
 }
 

@@ -15,7 +15,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option(...json)
     .option(...strict)
-    .action(async (name, options) => (await import('../../toolkit/operate/doctor/doctor')).doctor(name, options));
+    .action(async (name, options) => (await import('../operate/doctor')).doctorCommand(name, options));
 
   command(
     program,
@@ -27,7 +27,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option(...json)
     .option(...strict)
-    .action(async (name, options) => (await import('../../toolkit/operate/verify/verify')).verify(name, options));
+    .action(async (name, options) => (await import('../operate/verify')).verifyCommand(name, options));
 
   command(
     program,
@@ -39,7 +39,7 @@ export function addOperateCommands(program: Command): void {
     .argument(...environment)
     .option(...dryRun)
     .option('--limit <seconds>', 'time that a node may take to become healthy again', values.seconds, '180')
-    .action(async (name, options) => (await import('../../toolkit/operate/roll/roll')).roll(name, options));
+    .action(async (name, options) => (await import('../operate/roll')).rollCommand(name, options));
 
   command(
     program,
@@ -52,7 +52,7 @@ export function addOperateCommands(program: Command): void {
     .option(...dryRun)
     .option('--yes', 'do not ask for confirmation')
     .option('--limit <seconds>', 'time that each step may take', values.seconds, '900')
-    .action(async (name, options) => (await import('../../toolkit/operate/resize/resize')).resize(name, options));
+    .action(async (name, options) => (await import('../operate/resize')).resizeCommand(name, options));
 
   command(
     program,

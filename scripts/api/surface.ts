@@ -8,9 +8,9 @@ import { Shapes } from './shapes';
 
 /** Files that print JSON, of the commands that need a server. Tests run the other commands, and compare what they print. */
 const jsonPrinters: Readonly<Record<string, string>> = {
-  bootstrap: 'toolkit/deploy/bootstrap/bootstrap.ts',
+  bootstrap: 'cli/deploy/bootstrap.ts',
   'ci summary': 'cli/deploy/ci-reports.ts',
-  'doctor, preflight and verify': 'toolkit/operate/doctor/doctor.ts',
+  'doctor, preflight and verify': 'cli/operate/check-report.ts',
   init: 'cli/deploy/init.ts',
   plan: 'cli/review/plan.ts',
   'seed, rotate and rotation': 'cli/operate/secret-outcomes.ts',

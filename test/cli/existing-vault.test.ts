@@ -20,6 +20,7 @@ import { Identity } from '../../toolkit/identity';
 import { checks, runCheck } from '../../toolkit/operate/doctor/doctor';
 import { mendedBy } from '../../toolkit/review/plan/planned-stack';
 import { installProvider, requirements, terraform } from '../changes/lab/terraform';
+import { checkContext } from '../check-context';
 import { testUnless } from '../conditions';
 import { targetOf } from '../context';
 import { hosted, synthesizeOnly } from '../existing-platform';
@@ -89,7 +90,7 @@ const read = async (path: string) => (await server!.root.expect('GET', path, { s
 const variablesOf = (token: string) => ({ VAULT_ADDR: server!.root.address, VAULT_TOKEN: token });
 
 async function preflight() {
-  const context = { environment, stacks, variables: variablesOf(administrator), now: new Date() };
+  const context = checkContext({ environment, stacks, variables: variablesOf(administrator), now: new Date() });
   const results = await Promise.all(existingVault.map((check) => runCheck(check, context, 600)));
   return results.flatMap(({ verdict, found }) => (verdict === 'ok' ? [] : found));
 }
@@ -214,7 +215,7 @@ test('clients use the namespace of the environment', () => {
 });
 
 test('doctor skips the checks of servers and of the cluster, with the reason', async () => {
-  const context = { environment, stacks, variables: {}, now: new Date() };
+  const context = checkContext({ environment, stacks, variables: {}, now: new Date() });
   const others = checks.filter(({ id }) => !['account', 'state', 'vault'].includes(id));
   const results = await Promise.all(others.map((check) => runCheck(check, context)));
   expect(new Set(results.map(({ verdict, found }) => `${verdict} ${found}`))).toEqual(

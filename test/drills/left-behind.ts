@@ -3,7 +3,7 @@ import { DescribeSecretCommand, SecretsManagerClient } from '@aws-sdk/client-sec
 import type { Environment } from '../../config/environment';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type ExistingResource, existingKey } from '../../toolkit/deploy/bootstrap/existing-resources';
-import { awsAccess } from '../context';
+import { awsAccess, targetOf } from '../context';
 
 /**
  * What AWS has of a stack, and its state does not know: keys, which the next apply would make a second time, and what has a name,
@@ -22,7 +22,7 @@ export async function leftBehind(
       .resources('aws_kms_alias')
       .find(({ config }) => String(config['target_key_id']).includes(`${key.address}.`))!;
     const name = String(alias.config['name']);
-    const { id, hasAlias } = await existingKey(environment, name, String(key.config['description']));
+    const { id, hasAlias } = await existingKey(targetOf(environment), name, String(key.config['description']));
     found.push({ address: key.address, id }, { address: alias.address, id: hasAlias ? name : undefined });
   }
   for (const { address, config } of stack.resources('aws_secretsmanager_secret')) {

@@ -2,6 +2,7 @@ import type { Environment } from '../../config/environment';
 import { environmentNamed } from '../../synth/synthesize';
 import { state } from '../../toolkit/operate/doctor/checks/account';
 import { runCheck } from '../../toolkit/operate/doctor/doctor';
+import { checkContext } from '../check-context';
 import type { Say } from '../e2e/results';
 import { sampleOf } from '../sample';
 import { awsVariables } from '../servers/moto';
@@ -79,7 +80,7 @@ async function unlock(environment: Environment, stack: DrilledStack): Promise<vo
     (error: Error) => String(error.cause),
   );
   const [, id = ''] = /Error acquiring the state lock[\s\S]*Lock Info:\s+ID:\s+(\S+)/.exec(refusal) ?? [];
-  const context = { environment, stacks: [], variables: {}, now: new Date() };
+  const context = checkContext({ environment, stacks: [], variables: {}, now: new Date() });
   const { verdict, found, fix = '' } = await runCheck(state, context);
   if (id === '' || verdict !== 'warning' || !fix.includes(`force-unlock ${id}`)) {
     throw new Error(`the next apply says '${refusal}', and the doctor ${verdict}: ${found}; ${fix}`);

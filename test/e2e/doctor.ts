@@ -27,6 +27,7 @@ import { leases, tokens } from '../../toolkit/operate/doctor/checks/tokens';
 import { raft, vault as vaultSeal } from '../../toolkit/operate/doctor/checks/vault';
 import { runCheck } from '../../toolkit/operate/doctor/doctor';
 import { nameAt } from '../../toolkit/operate/snapshot/store';
+import { checkContext } from '../check-context';
 import { awsAccess } from '../context';
 import type { AccountRun } from './account-run';
 import type { Results } from './results';
@@ -179,6 +180,6 @@ class Seen {
       VAULT_TOKEN: token ?? this.run.rootToken,
     };
     const known = Object.fromEntries(Object.entries(variables).filter(([, value]) => value !== undefined));
-    return runCheck(check, { environment, stacks, variables: known, now });
+    return runCheck(check, checkContext({ environment, stacks, variables: known, now }));
   }
 }

@@ -1,10 +1,12 @@
 import { tmpdir } from 'node:os';
 import { synthesizeDeletable } from '../../synth/deletable';
+import { loadProject } from '../../synth/load-project';
 import { synthesizeAll } from '../all-stacks';
 import { letsThrough } from '../constructs/ci/decide';
 import { loadEnvironments } from '../example/project';
 
-const deletable = (name: string) => synthesizeDeletable(loadEnvironments().find((one) => one.name === name)!, tmpdir());
+const deletable = (name: string) =>
+  synthesizeDeletable(loadProject(), loadEnvironments().find((one) => one.name === name)!, tmpdir());
 const { stacks, changed } = deletable('prod');
 const resources = (type: string, from = stacks) => from.flatMap((stack) => stack.resources(type));
 

@@ -8,6 +8,7 @@ import { local } from '../../../environments/local';
 import { compliance } from '../../../toolkit/operate/doctor/checks/compliance';
 import { runCheck } from '../../../toolkit/operate/doctor/doctor';
 import { synthesizeAll } from '../../all-stacks';
+import { checkContext } from '../../check-context';
 import { metadata, vaultStub } from '../../cli/vault-stub';
 import { parseEnvironment } from '../../example/project';
 import { interpolate } from '../../servers/vault-config';
@@ -114,12 +115,12 @@ test('doctor compares policies also in an environment without the job', async ()
       : { data: others.find(({ name }) => line.endsWith(`/${name}`)) ?? {} },
   );
   const environment = parseEnvironment({ ...local, compliance: false });
-  const context = {
+  const context = checkContext({
     environment,
     stacks: [],
     variables: { VAULT_ADDR: stub.address, VAULT_TOKEN: 'a' },
     now: new Date(),
-  };
+  });
   const finding = await runCheck(compliance.find(({ id }) => id === 'policies')!, context).finally(stub.stop);
   expect(finding).toMatchObject({ verdict: 'ok', found: `${others.length} as in the program` });
 });

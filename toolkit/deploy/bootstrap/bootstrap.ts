@@ -1,75 +1,84 @@
 import { checkStacks, findingText } from '../../../checks/guardrails/check';
-import type { Environment } from '../../../config/environment';
 import { refusePlaceholders } from '../../../config/placeholders';
 import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
-import { synthesizeOne } from '../../../synth/synthesize';
-import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
+import { confirm } from '../../confirm';
+import type { EnvironmentContext, Target } from '../../context';
 import { refuseChanges } from '../../review/refused-changes';
 import { counted, table } from '../../text';
 import { checkBucket } from '../preflight/existing/bucket';
-import { Deployment } from './deployment';
+import { type Change, Deployment } from './deployment';
 import { NamedRoles } from './named-roles';
 
 interface BootstrapOptions {
   readonly plan?: boolean;
   readonly yes?: boolean;
-  readonly json?: boolean;
 }
 
-export async function bootstrap(name: string, { plan: planOnly, yes, json }: BootstrapOptions): Promise<void> {
-  const { environment, stacks } = synthesizeOne(name);
-  const { account, region } = environment;
-  refusePlaceholders(environment, loadProject().organization);
-  const stack = stacks.find(({ part }) => part === 'bootstrap')!;
-  const { findings } = checkStacks([stack]);
-  if (findings.length > 0) throw new UserError(`Nothing was changed.\n${findings.map(findingText).join('\n')}`);
-  refuseChanges(ambient(), stacks);
-  await terraformVersion();
-  const { arn } = await callerIn(ambient(environment));
-  if (environment.existing.stateBucket) await refuseUnfitBucket(environment);
-  console.error(`Planning the bootstrap of '${name}' in account ${account}, ${region}, as ${arn}`);
+export interface BootstrapResult {
+  readonly outcome: 'unchanged' | 'planned' | 'applied';
+  readonly changes: readonly Change[];
+  readonly stateUrl: string;
+  /** Whether the state was in its bucket before this run. */
+  readonly stateInBucket: boolean;
+}
 
-  const deployment = new Deployment(environment, stack);
-  const roles = new NamedRoles(environment);
+/** Creates what all other stacks need: the state bucket, and the roles of CI and of people. */
+export async function bootstrap(
+  context: EnvironmentContext,
+  { plan: planOnly, yes }: BootstrapOptions,
+): Promise<BootstrapResult> {
+  const { project, environment, stacks, io } = context;
+  const { name, account, region } = environment;
+  refusePlaceholders(environment, project.organization);
+  const stack = stacks.find(({ part }) => part === 'bootstrap')!;
+  const { findings } = checkStacks([stack], project);
+  if (findings.length > 0) throw new UserError(`Nothing was changed.\n${findings.map(findingText).join('\n')}`);
+  refuseChanges(context, stacks);
+  await terraformVersion();
+  const { arn } = await callerIn(context);
+  if (environment.existing.stateBucket) await refuseUnfitBucket(context);
+  io.info(`Planning the bootstrap of '${name}' in account ${account}, ${region}, as ${arn}`);
+
+  const deployment = new Deployment(context, stack);
+  const roles = new NamedRoles(context);
   const missing = await roles.missing(stacks);
   const planned = await deployment.plan();
   const { stateInBucket } = planned;
   const named = missing.map(({ arn }) => ({ action: 'create', type: 'IAM role', path: arn.split(':role/')[1]! }));
   const changes = [...named, ...planned.changes];
-  const { url } = deployment.state;
-  const apply = !planOnly && (changes.length > 0 || !stateInBucket);
+  const plan = { changes, stateUrl: deployment.state.url, stateInBucket };
   if (!planOnly && stateInBucket) deployment.state.deleteFile();
-  if (!json) {
-    if (changes.length > 0) {
-      const rows = changes.map(({ action, type, path }) => [action, type, path]);
-      console.log(table(['action', 'type', 'name'], rows));
-    }
-    const move = stateInBucket ? '' : `; then the state moves to ${url}`;
-    console.log(changes.length > 0 || move ? `${counted(changes.length, 'change')}${move}` : 'Nothing to do.');
+  if (changes.length === 0 && stateInBucket) return { outcome: 'unchanged', ...plan };
+  io.print(announcement(plan));
+  if (planOnly) return { outcome: 'planned', ...plan };
+
+  if (!yes) {
+    await confirm(io, {
+      question: `Apply this to account ${account} in ${region}?`,
+      word: name,
+      action: 'changed',
+      withoutTerminal: 'To apply without a confirmation, add --yes.',
+    });
   }
-  if (apply) {
-    if (!yes) await confirm(environment);
-    for (const role of missing) await roles.create(role);
-    // Terraform reports the parts of a change such as 'import and update' one by one.
-    const steps = planned.changes.flatMap(({ action }) => action.split(' and ')).length;
-    await deployment.apply((done) => console.error(`${done} of ${steps} done`));
-  }
-  if (json) console.log(JSON.stringify({ changes, state: url, stateInBucket, applied: !planOnly }, null, 2));
-  else if (apply) console.log(`'${name}' is bootstrapped. Its state is in ${url}.`);
+  for (const role of missing) await roles.create(role);
+  // Terraform reports the parts of a change such as 'import and update' one by one.
+  const steps = planned.changes.flatMap(({ action }) => action.split(' and ')).length;
+  await deployment.apply((done) => io.info(`${done} of ${steps} done`));
+  return { outcome: 'applied', ...plan };
+}
+
+function announcement({ changes, stateUrl, stateInBucket }: Omit<BootstrapResult, 'outcome'>): string {
+  const rows = changes.map(({ action, type, path }) => [action, type, path]);
+  const total = counted(changes.length, 'change') + (stateInBucket ? '' : `; then the state moves to ${stateUrl}`);
+  return rows.length > 0 ? `${table(['action', 'type', 'name'], rows)}\n${total}` : total;
 }
 
 /** Otherwise, the state would have no place after the apply. */
-async function refuseUnfitBucket(environment: Environment): Promise<void> {
-  const { verdict, found, fix } = await checkBucket(environment);
+async function refuseUnfitBucket(target: Target): Promise<void> {
+  const { environment } = target;
+  const { verdict, found, fix } = await checkBucket(target);
   if (verdict !== 'failure') return;
   throw new UserError(`${environment.name}: existing.stateBucket: ${found}. Nothing was changed. To continue:\n${fix}`);
-}
-
-/** @throws UserError if the user does not confirm. */
-async function confirm({ name, account, region }: Environment): Promise<void> {
-  if (!process.stdin.isTTY) throw new UserError('Nothing was changed. To apply without a confirmation, add --yes.');
-  await confirmByTyping(`Apply this to account ${account} in ${region}?`, name, 'changed');
 }

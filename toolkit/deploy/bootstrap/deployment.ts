@@ -1,18 +1,17 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Block } from '../../../synth/terraform-json';
 import { terraformCommand } from '../../../synth/terraform-program';
-import { ambient } from '../../ambient';
 import { type Plan, type Progress, Terraform } from '../../clients/terraform';
+import type { Target } from '../../context';
 import { type State, StateStore } from '../../terraform/state-store';
 import { existingResources } from './existing-resources';
 import { readForeignProvider } from './foreign-provider';
 import { deleteSharedStates } from './shared-states';
 
-interface Change {
+export interface Change {
   /** For example `create`, `import and update`, or `delete and create`. */
   readonly action: string;
   readonly type: string;
@@ -33,16 +32,15 @@ export class Deployment {
 
   /** @param files Folder for the files of commands. @default - `.strongroom`, next to the folder of the synthesis */
   constructor(
-    private readonly environment: Environment,
+    private readonly target: Target,
     private stack: SynthesizedStack,
     files = resolve(stack.directory, '../../../.strongroom'),
   ) {
-    const folder = join(files, 'bootstrap', environment.name);
+    const folder = join(files, 'bootstrap', target.environment.name);
     this.name = stack.name;
     this.directory = join(folder, 'work');
-    this.state = new StateStore(ambient(environment), stack.name, join(folder, 'terraform.tfstate'));
-    const variables = Object.entries(process.env).filter(([variable]) => variable.startsWith('AWS_'));
-    this.terraform = new Terraform(Object.fromEntries(variables), join(folder, 'logs'));
+    this.state = new StateStore(target, stack.name, join(folder, 'terraform.tfstate'));
+    this.terraform = new Terraform(target.identity.variablesOf('AWS_'), join(folder, 'logs'));
   }
 
   /** Plans the deployment. Changes nothing in AWS. */
@@ -50,11 +48,11 @@ export class Deployment {
     await this.state.load();
     const { stored } = this.state;
     const state = stored ?? this.state.readFile();
-    this.stack = await readForeignProvider(this.environment, this.stack, state);
+    this.stack = await readForeignProvider(this.target, this.stack, state);
     this.writeFolder();
     await this.terraform.init(this);
     await this.keepInterrupted(state);
-    const existing = await existingResources(this.environment, this.stack, state);
+    const existing = await existingResources(this.target, this.stack, state);
     const blocks = existing.map(({ address: to, id }) => ({ to, id }));
     writeFileSync(join(this.directory, 'imports.tf.json'), JSON.stringify({ import: blocks }, null, 2));
     // A lock would change the bucket. The apply takes one, and rejects the plan if the state has changed.
@@ -76,7 +74,7 @@ export class Deployment {
   async destroy(changed: ReadonlySet<string>, progress: Progress): Promise<void> {
     await this.state.load();
     this.state.moveToFile();
-    await deleteSharedStates(this.environment);
+    await deleteSharedStates(this.target);
     this.writeFolder();
     await this.terraform.init(this);
     const managed = this.state.readFile()?.resources.filter(({ mode }) => mode === 'managed');

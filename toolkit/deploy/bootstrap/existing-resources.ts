@@ -1,11 +1,11 @@
 import { GetOpenIDConnectProviderCommand, GetPolicyCommand, GetRoleCommand, IAMClient } from '@aws-sdk/client-iam';
 import { DescribeKeyCommand, KMSClient, paginateListKeys } from '@aws-sdk/client-kms';
-import { HeadBucketCommand, S3Client } from '@aws-sdk/client-s3';
-import type { Environment } from '../../../config/environment';
+import { HeadBucketCommand } from '@aws-sdk/client-s3';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
-import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
+import { bucketClient } from '../../clients/bucket';
+import type { Target } from '../../context';
 import type { State } from '../../terraform/state-store';
 
 /** A resource that exists in AWS, but not in the state. */
@@ -17,19 +17,20 @@ export interface ExistingResource {
 
 /** Returns the resources to import: the KMS key, and those with a name that AWS accepts only once. All others can be created again. */
 export async function existingResources(
-  environment: Environment,
+  target: Target,
   stack: SynthesizedStack,
   state: State | undefined,
 ): Promise<readonly ExistingResource[]> {
+  const { environment } = target;
   const created = state?.resources.filter(({ mode, instances }) => mode === 'managed' && instances.length > 0) ?? [];
   const known = new Set(created.map(({ type, name }) => `${type}.${name}`));
   const unknown = stack.allResources().filter(({ address }) => !known.has(address));
   const alias = String(stack.resources('aws_kms_alias')[0]?.config['name']);
   const description = String(stack.resources('aws_kms_key')[0]?.config['description']);
   const key = unknown.some(({ type }) => type.startsWith('aws_kms_'))
-    ? await existingKey(environment, alias, description)
+    ? await existingKey(target, alias, description)
     : undefined;
-  const [iam, s3] = [new IAMClient(awsAccess(ambient(environment))), new S3Client(awsAccess(ambient(environment)))];
+  const [iam, s3] = [new IAMClient(awsAccess(target)), bucketClient(target)];
   const arn = `arn:aws:iam::${environment.account}`;
   const ids: Readonly<Record<string, (config: SynthesizedElement['config']) => unknown>> = {
     aws_s3_bucket: ({ bucket }) => ifFound(bucket, (Bucket) => s3.send(new HeadBucketCommand({ Bucket }))),
@@ -64,11 +65,11 @@ function ifFound(id: unknown, read: (id: string) => Promise<unknown>): Promise<u
  * @throws UserError if the key of the alias is disabled, or will be deleted.
  */
 export async function existingKey(
-  environment: Environment,
+  target: Target,
   alias: string,
   description: string,
 ): Promise<{ readonly id?: string | undefined; readonly hasAlias: boolean }> {
-  const client = new KMSClient(awsAccess(ambient(environment)));
+  const client = new KMSClient(awsAccess(target));
   const describe = async (KeyId = '') => (await client.send(new DescribeKeyCommand({ KeyId }))).KeyMetadata;
   const key = await describe(alias).catch((error: Error) => {
     if (error.name === 'NotFoundException') return undefined;

@@ -1,10 +1,9 @@
 import { GetOpenIDConnectProviderCommand, IAMClient } from '@aws-sdk/client-iam';
-import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { type SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Block } from '../../../synth/terraform-json';
-import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
+import type { Target } from '../../context';
 import type { State } from '../../terraform/state-store';
 
 const type = 'aws_iam_openid_connect_provider';
@@ -18,13 +17,13 @@ const audience = 'sts.amazonaws.com';
  * @throws UserError if the provider does not accept the tokens of jobs that log in to AWS.
  */
 export async function readForeignProvider(
-  environment: Environment,
+  target: Target,
   stack: SynthesizedStack,
   state: State | undefined,
 ): Promise<SynthesizedStack> {
   const [provider] = stack.resources(type);
   if (!provider || state?.resources.some((one) => one.mode === 'managed' && one.type === type)) return stack;
-  if (!(await isForeign(environment, provider))) return stack;
+  if (!(await isForeign(target, provider))) return stack;
   const { address, config } = provider;
   const json: Record<string, Block> = JSON.parse(
     JSON.stringify(stack.json).replaceAll(`\${${address}.`, `\${data.${address}.`),
@@ -34,10 +33,11 @@ export async function readForeignProvider(
   return new SynthesizedStack(stack, { ...json, resource, data });
 }
 
-async function isForeign(environment: Environment, { config }: SynthesizedElement): Promise<boolean> {
+async function isForeign(target: Target, { config }: SynthesizedElement): Promise<boolean> {
+  const { environment } = target;
   const host = String(config['url']).replace('https://', '');
   const OpenIDConnectProviderArn = `arn:aws:iam::${environment.account}:oidc-provider/${host}`;
-  const iam = new IAMClient(awsAccess(ambient(environment)));
+  const iam = new IAMClient(awsAccess(target));
   const found = await iam
     .send(new GetOpenIDConnectProviderCommand({ OpenIDConnectProviderArn }))
     .catch((error: Error) => {

@@ -10,8 +10,8 @@ import type { Environment } from '../../../config/environment';
 import { policyJson } from '../../../constructs/aws/policy';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
+import type { Target } from '../../context';
 
 /** An IAM role that the environment names, and that people assume. */
 interface NamedRole {
@@ -73,11 +73,13 @@ export function takenText({ wanted, existing }: TakenName): string {
 
 /** Creates the roles that an environment names, if the account has none of that name. It never changes a role. */
 export class NamedRoles {
+  private readonly environment: Environment;
   private readonly iam: IAMClient;
   private readonly found = new Map<string, Promise<string | undefined>>();
 
-  constructor(private readonly environment: Environment) {
-    this.iam = new IAMClient(awsAccess(ambient(environment)));
+  constructor(target: Target) {
+    this.environment = target.environment;
+    this.iam = new IAMClient(awsAccess(target));
   }
 
   /** Those that do not exist yet. @throws UserError if other roles have their names, or those of the roles in `stacks`. */

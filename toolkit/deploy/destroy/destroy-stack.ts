@@ -9,32 +9,49 @@ import { UserError } from '../../../constructs/user-error';
 import { vaultResources } from '../../../constructs/vault/internal/kinds/lookup';
 import { ciRoleArns } from '../../../stacks/ci';
 import { EmptiedStack } from '../../../stacks/emptied-stack';
-import { loadProject } from '../../../synth/load-project';
 import { defaultOutdir } from '../../../synth/outdir';
 import { readRecord } from '../../../synth/record';
-import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
 import { synthesizeApp } from '../../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { ambient, confirmByTyping } from '../../ambient';
 import { callerIn, hasAssumed } from '../../clients/aws';
 import { terraformVersion } from '../../clients/terraform';
-import { connect } from '../../clients/vault-connection';
+import { connectToVault } from '../../clients/vault-connection';
+import type { EnvironmentContext, Target } from '../../context';
 import { ApplyRecords } from '../../review/plan/apply-records';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
 import { counted, printable, table } from '../../text';
 import { refuseWithoutAccess } from '../cluster-access';
+import { confirmDestruction } from './confirm-destruction';
 import { refuseWhileUsed } from './stack-users';
 import { objectsOf, type StateObject } from './state-objects';
 import { VaultRemoval } from './vault-removal';
+
+interface DestroyStackOptions {
+  /** Name of the stack without its environment, such as `tenant-shop`. */
+  readonly part: string;
+  readonly yes?: boolean;
+}
+
+export interface DestroyStackResult {
+  readonly outcome: 'not deployed' | 'destroyed';
+  readonly stack: string;
+  /** Whether the program still has the stack, so that the next apply creates it again. */
+  readonly isDeclared: boolean;
+  /** Whether the record of addresses has the stack, so that its removal needs an approval. */
+  readonly isRecorded: boolean;
+}
 
 /**
  * Deletes what one stack has deployed: its leases and tokens, then its objects. It works from the state, so the program does not need to
  * have the stack any more. The state stays in its bucket, without resources.
  */
-export async function destroyStack(name: string, part: string, { yes }: { readonly yes?: boolean }): Promise<void> {
-  const project = loadProject();
-  const environment = environmentNamed(project.environments, name);
+export async function destroyStack(
+  context: EnvironmentContext,
+  { part, yes }: DestroyStackOptions,
+): Promise<DestroyStackResult> {
+  const { project, environment, stacks, io } = context;
+  const { name } = environment;
   const full = `${name}-${part}`;
   if (coreParts.includes(part))
     throw new UserError(`'${name}' cannot work without ${full}. To destroy all of it: npx strongroom destroy ${name}`);
@@ -42,12 +59,11 @@ export async function destroyStack(name: string, part: string, { yes }: { readon
     throw new UserError(
       `'${name}' is not disposable, so destroying a stack needs a confirmation. Run this without --yes.`,
     );
-  const { stacks } = synthesizeOne(name);
   const declared = stacks.find((one) => one.name === full);
   const recorded = Object.keys(readRecord(project.root).environments[name] ?? {});
   await terraformVersion();
-  const { arn } = await callerIn(ambient(environment));
-  const { state } = await storedState(ambient(environment), full);
+  const { arn } = await callerIn(context);
+  const { state } = await storedState(context, full);
   if (!state && !declared && !recorded.includes(part)) {
     const known = [...new Set([...stacks.map((one) => one.part), ...recorded])].filter(
       (one) => !coreParts.includes(one),
@@ -55,35 +71,32 @@ export async function destroyStack(name: string, part: string, { yes }: { readon
     const others = known.length > 0 ? undefined : 'It has no tenant, and no optional part.';
     throw new UserError(`${name} has no stack '${part}'. ${suggestion(part, known, others)}`);
   }
-  const approval = recorded.includes(part) ? ` --approve ${full}` : '';
-  const next = declared
-    ? `The next apply creates it again, unless you remove it from the program and run: npx strongroom check --write${approval}`
-    : approval && `Now approve its removal: npx strongroom check --write${approval}`;
+  const result = { stack: full, isDeclared: declared !== undefined, isRecorded: recorded.includes(part) };
   const objects = objectsOf(state);
-  if (objects.length === 0) return console.log(`${full} is not deployed. There is nothing to destroy. ${next}`.trim());
+  if (objects.length === 0) return { outcome: 'not deployed', ...result };
 
-  await refuseWhileUsed(environment, part, objects, stacks);
+  await refuseWhileUsed(context, part, objects, stacks);
   const { stack, write } = emptied(environment, part, objects, declared);
   refuseWithoutAccess(arn, stacks, [stack]);
   refuseCi(environment, arn, objects);
-  const removal = stack.uses('vault') ? await allowedRemoval(environment, stack, objects) : undefined;
+  const removal = stack.uses('vault') ? await allowedRemoval(context, stack, objects) : undefined;
   write();
   try {
     // A plan shows that the caller can lock the state, and reaches the cluster. Vault may have lost mounts in an interrupted run.
     const outside = objects.filter(({ provider }) => provider !== 'vault').map(({ address }) => `-target=${address}`);
-    console.error(`Checking that ${full} can be destroyed`);
-    const planned = await runStacks(ambient(), [stack], 'destroy', async (terraform) => {
+    io.info(`Checking that ${full} can be destroyed`);
+    const planned = await runStacks(context, [stack], 'destroy', async (terraform) => {
       await terraform.init(stack);
       await terraform.tryPlan(stack, ...(outside.length > 0 ? outside : ['-refresh=false']));
       return undefined;
     });
     if (!planned) throw new UserError('Nothing was destroyed.');
-    console.error(announcement(part, objects));
-    if (!yes) await confirm(environment, full);
+    io.info(announcement(part, objects));
+    if (!yes) await confirmDestruction(context, full);
 
-    await new ApplyRecords(ambient(environment), stacks).applying(stack, undefined, async () => {
-      await removal?.run((line) => console.error(line));
-      const done = await runStacks(ambient(), [stack], 'destroy', async (terraform) => {
+    await new ApplyRecords(context, stacks).applying(stack, undefined, async () => {
+      await removal?.run((line) => io.info(line));
+      const done = await runStacks(context, [stack], 'destroy', async (terraform) => {
         await terraform.forget(stack, removal?.deleted.map(({ address }) => address) ?? []);
         await terraform.apply(stack);
         return undefined;
@@ -94,7 +107,7 @@ export async function destroyStack(name: string, part: string, { yes }: { readon
     // Nobody must apply it by mistake.
     rmSync(stack.directory, { recursive: true, force: true });
   }
-  console.log(`${full} is destroyed. ${next}`.trim());
+  return { outcome: 'destroyed', ...result };
 }
 
 /** Synthesizes the stack without resources, into a folder that no other command applies. */
@@ -138,11 +151,11 @@ function refuseCi(environment: Environment, caller: string, objects: readonly St
 
 /** @throws UserError if the caller is not logged in to Vault, or its token cannot do all steps. */
 async function allowedRemoval(
-  environment: Environment,
+  { environment, identity }: Target,
   stack: SynthesizedStack,
   objects: readonly StateObject[],
 ): Promise<VaultRemoval> {
-  const removal = new VaultRemoval((await connect([stack])).vault, objects);
+  const removal = new VaultRemoval((await connectToVault({ identity, stacks: [stack] })).vault, objects);
   const forbidden = await removal.forbidden();
   if (!forbidden) return removal;
   throw new UserError(
@@ -168,9 +181,4 @@ function announcement(part: string, objects: readonly StateObject[]): string {
     ...(objects.some(({ inVault }) => inVault) ? ['\nIts leases and the tokens of its roles are revoked first.'] : []),
     ...list('Not deleted:', kept),
   ].join('\n');
-}
-
-async function confirm({ account, region }: Environment, stack: string): Promise<void> {
-  if (!process.stdin.isTTY) throw new UserError('Nothing was destroyed. Run this in a terminal, to confirm it.');
-  await confirmByTyping(`Destroy all this in account ${account}, ${region}?`, stack, 'destroyed');
 }

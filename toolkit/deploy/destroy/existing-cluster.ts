@@ -2,8 +2,8 @@ import type { Environment } from '../../../config/environment';
 import { argoCd } from '../../../constructs/platform/argo-cd';
 import { UserError } from '../../../constructs/user-error';
 import { blocks } from '../../../synth/terraform-json';
-import { ambient } from '../../ambient';
 import { findCluster, logInToCluster } from '../../clients/kubectl';
+import type { Target } from '../../context';
 import { counted } from '../../text';
 import type { Deployed } from './kept';
 
@@ -17,26 +17,26 @@ const isInCluster = (address: string) => /^(helm|kubernetes)_/.test(address);
  * @throws UserError if the caller cannot delete them.
  */
 export async function deletedResources(
-  environment: Environment,
+  target: Target,
   deployed: readonly Deployed[],
 ): Promise<(address: string) => boolean> {
-  const { cluster } = environment.existing;
+  const { cluster } = target.environment.existing;
   const hasObjects = deployed.some(({ addresses }) => addresses.some(isInCluster));
-  if (!cluster || !hasObjects || !(await findCluster(ambient(environment)))) return isAws;
-  await logInToCluster(ambient(environment))
+  if (!cluster || !hasObjects || !(await findCluster(target))) return isAws;
+  await logInToCluster(target)
     .then((kubectl) => kubectl.run('auth', 'can-i', 'delete', 'namespaces', '--request-timeout=10s'))
     .catch((error: Error) => {
       throw new UserError(
-        `Nothing was destroyed. The objects of '${environment.name}' must be deleted from the cluster ${cluster.name}, so run this as its administrator, on a machine that reaches it.\n${error.message}`,
+        `Nothing was destroyed. The objects of '${target.environment.name}' must be deleted from the cluster ${cluster.name}, so run this as its administrator, on a machine that reaches it.\n${error.message}`,
       );
     });
   return (address) => isAws(address) || isInCluster(address);
 }
 
 /** Deletes objects that only a controller of this stack can let go, while it still runs. Otherwise, their namespaces would never end. */
-export async function releaseObjects(environment: Environment, { stack, addresses }: Deployed): Promise<void> {
-  if (!environment.existing.cluster || !addresses.some(isInCluster) || !(await findCluster(ambient(environment))))
-    return;
+export async function releaseObjects(target: Target, { stack, addresses }: Deployed): Promise<void> {
+  const { environment } = target;
+  if (!environment.existing.cluster || !addresses.some(isInCluster) || !(await findCluster(target))) return;
   const namespaces = stack
     .resources('kubernetes_namespace_v1')
     .filter(({ address }) => addresses.includes(address))
@@ -45,7 +45,7 @@ export async function releaseObjects(environment: Environment, { stack, addresse
     .resources('helm_release')
     .some(({ address, config }) => addresses.includes(address) && config['name'] === argoCd);
   if (namespaces.length === 0 && !hasArgoCd) return;
-  const kubectl = await logInToCluster(ambient(environment));
+  const kubectl = await logInToCluster(target);
   if (hasArgoCd) await kubectl.run('delete', 'applications.argoproj.io', '--all', '--namespace', argoCd);
   // Each has a load balancer.
   for (const name of namespaces) await kubectl.run('delete', 'ingresses', '--all', '--namespace', name);

@@ -1,12 +1,13 @@
-import { paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
+import { paginateListObjectsV2 } from '@aws-sdk/client-s3';
 import { helmValues } from '../../../checks/guardrails/rules/helm-values';
 import type { Environment } from '../../../config/environment';
 import { clusterName, platform } from '../../../stacks/names';
 import { hasOwnPrometheus } from '../../../stacks/surroundings';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { blocks, refersTo } from '../../../synth/terraform-json';
-import { ambient } from '../../ambient';
-import { awsAccess, awsRefusal } from '../../clients/aws';
+import { awsRefusal } from '../../clients/aws';
+import { bucketClient } from '../../clients/bucket';
+import type { Target } from '../../context';
 import { counted } from '../../text';
 
 /** A stack with the addresses of the resources in its state. */
@@ -85,13 +86,14 @@ function volumesOf({ stack, addresses }: Deployed): number {
 }
 
 /** Day on which the last lock of the stack's objects ends. Undefined if no lock keeps them. */
-export async function lockedUntil(environment: Environment, stack: SynthesizedStack): Promise<Date | undefined> {
+export async function lockedUntil(target: Target, stack: SynthesizedStack): Promise<Date | undefined> {
+  const { environment } = target;
   if (environment.disposable) return undefined;
   const ends = stack.resources('aws_s3_bucket_object_lock_configuration').map(async ({ config }) => {
     const bucket = stack.resources('aws_s3_bucket').find((one) => refersTo(config['bucket'], one))!;
     const [retention] = blocks(config['rule']).flatMap(({ default_retention }) => blocks(default_retention));
     return addDays(
-      await lastWrite(stack.regionOf(bucket), String(bucket.config['bucket'])),
+      await lastWrite(target, stack.regionOf(bucket), String(bucket.config['bucket'])),
       Number(retention?.['days']),
     );
   });
@@ -100,11 +102,11 @@ export async function lockedUntil(environment: Environment, stack: SynthesizedSt
 }
 
 /** Time of the newest object in a bucket. S3 hides objects whose lock has ended. */
-async function lastWrite(region: string, Bucket: string): Promise<Date> {
+async function lastWrite(target: Target, region: string, Bucket: string): Promise<Date> {
   let newest = 0;
   try {
     for await (const { Contents = [] } of paginateListObjectsV2(
-      { client: new S3Client(awsAccess(ambient({ region }))) },
+      { client: bucketClient(target, { region }) },
       { Bucket },
     )) {
       for (const { LastModified } of Contents) newest = Math.max(newest, Number(LastModified));

@@ -1,19 +1,18 @@
-import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { blocks } from '../../../synth/terraform-json';
-import { ambient } from '../../ambient';
 import { findCluster, kubectlOf } from '../../clients/kubectl';
+import type { Target } from '../../context';
 import type { Deployed } from './kept';
 
 /** The controller in the cluster deletes them. Without it, they would keep the VPC from being deleted. */
-export function deleteLoadBalancers(environment: Environment, deployed: Deployed): Promise<void> {
-  return forEachService(environment, deployed, 'delete');
+export function deleteLoadBalancers(target: Target, deployed: Deployed): Promise<void> {
+  return forEachService(target, deployed, 'delete');
 }
 
 /** @throws UserError if the stacks have a load balancer, and its Service cannot be reached from here. */
-export async function refuseWithoutCluster(environment: Environment, deployed: readonly Deployed[]): Promise<void> {
+export async function refuseWithoutCluster(target: Target, deployed: readonly Deployed[]): Promise<void> {
   for (const one of deployed) {
-    await forEachService(environment, one, 'get', '--request-timeout=10s').catch((error: Error) => {
+    await forEachService(target, one, 'get', '--request-timeout=10s').catch((error: Error) => {
       throw new UserError(
         `Nothing was destroyed. Only the cluster can delete Vault's load balancer, so run this on a machine that reaches the cluster.\n${error.message}`,
       );
@@ -23,7 +22,7 @@ export async function refuseWithoutCluster(environment: Environment, deployed: r
 
 /** Runs `kubectl` for each Service with a load balancer in the state of a stack, if the cluster still exists. */
 async function forEachService(
-  environment: Environment,
+  target: Target,
   { stack, addresses }: Deployed,
   verb: 'get' | 'delete',
   ...options: readonly string[]
@@ -33,8 +32,8 @@ async function forEachService(
     .filter(
       ({ address, config }) => addresses.includes(address) && blocks(config['spec'])[0]?.['type'] === 'LoadBalancer',
     );
-  if (services.length === 0 || !(await findCluster(ambient(environment)))) return;
-  const kubectl = await kubectlOf(ambient(environment));
+  if (services.length === 0 || !(await findCluster(target))) return;
+  const kubectl = await kubectlOf(target);
   for (const { config } of services) {
     const [{ name, namespace } = {}] = blocks(config['metadata']);
     await kubectl.run(

@@ -7,11 +7,10 @@ import {
   EC2Client,
   type NetworkInterface,
 } from '@aws-sdk/client-ec2';
-import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { nameOf } from '../../../stacks/names';
-import { ambient } from '../../ambient';
 import { awsAccess, awsRefusal } from '../../clients/aws';
+import type { Caller, Target } from '../../context';
 import { type State, storedState } from '../../terraform/state-store';
 import { table } from '../../text';
 
@@ -35,18 +34,19 @@ const PAUSE_SECONDS = 10;
  * @param stack Name of the stack with the VPC. All others that use the VPC are destroyed already.
  * @throws UserError if the VPC has network interfaces or security groups that the stack does not own, or if this machine depends on it.
  */
-export async function refuseWhileInUse(environment: Environment, stack: string): Promise<void> {
-  const { state } = await storedState(ambient(environment), stack);
+export async function refuseWhileInUse(context: Caller & Target, stack: string): Promise<void> {
+  const { environment, io } = context;
+  const { state } = await storedState(context, stack);
   const managed = state?.resources.filter(({ mode }) => mode === 'managed') ?? [];
   const vpc = managed.find(({ type }) => type === 'aws_vpc')?.instances[0]?.attributes?.['id'];
   if (typeof vpc !== 'string') return;
   const read = () =>
-    usersOf(environment, vpc, idsIn(managed)).catch((error: Error) => {
+    usersOf(context, vpc, idsIn(managed)).catch((error: Error) => {
       throw awsRefusal(`Cannot read what uses ${vpc}`, error);
     });
   let users = await read();
   for (let waited = 0; waited < WAIT_SECONDS && users.some(({ ending }) => ending); waited += PAUSE_SECONDS) {
-    if (waited === 0) console.error('Waiting for AWS to delete the network interfaces of the cluster');
+    if (waited === 0) io.info('Waiting for AWS to delete the network interfaces of the cluster');
     await sleep(PAUSE_SECONDS * 1000);
     users = await read();
   }
@@ -74,8 +74,9 @@ function idsIn(resources: State['resources']): ReadonlySet<unknown> {
   );
 }
 
-async function usersOf(environment: Environment, vpc: string, owned: ReadonlySet<unknown>): Promise<readonly User[]> {
-  const ec2 = new EC2Client(awsAccess(ambient(environment)));
+async function usersOf(target: Target, vpc: string, owned: ReadonlySet<unknown>): Promise<readonly User[]> {
+  const { environment } = target;
+  const ec2 = new EC2Client(awsAccess(target));
   let host = '';
   ec2.middlewareStack.add(
     (next) => (args) => {

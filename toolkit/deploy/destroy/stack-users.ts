@@ -1,7 +1,7 @@
-import type { Environment } from '../../../config/environment';
+import pLimit from 'p-limit';
 import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { ambient } from '../../ambient';
+import type { Target } from '../../context';
 import { storedState } from '../../terraform/state-store';
 import { isBelow, objectsOf, prefixOf, type StateObject } from './state-objects';
 
@@ -20,11 +20,12 @@ const definedBy: Readonly<Record<string, RegExp>> = {
  * @throws UserError if a deployed stack needs it.
  */
 export async function refuseWhileUsed(
-  environment: Environment,
+  target: Target,
   part: string,
   objects: readonly StateObject[],
   stacks: readonly SynthesizedStack[],
 ): Promise<void> {
+  const { environment } = target;
   const name = `${environment.name}-${part}`;
   const prefixes = objects.flatMap((one) => prefixOf(one) ?? []);
   const ids = new Set(objects.flatMap(({ identity }) => identity?.id ?? []));
@@ -37,14 +38,14 @@ export async function refuseWhileUsed(
     if (group) return `has resources of ${group}`;
     return deployed.length > 0 && other.dependencies.includes(name) ? 'is applied after it' : undefined;
   };
-  const [uses, queue] = [[] as string[], stacks.filter((one) => one.name !== name && one.part !== 'bootstrap')];
-  const work = async () => {
-    for (let other = queue.pop(); other; other = queue.pop()) {
-      const use = useOf(other, objectsOf((await storedState(ambient(environment), other.name)).state));
-      if (use) uses.push(`  ${other.name} ${use}.`);
-    }
-  };
-  await Promise.all(Array.from({ length: 16 }, work));
+  const limit = pLimit(16);
+  const others = stacks.filter((stack) => stack.name !== name && stack.part !== 'bootstrap');
+  const found = others.map(async (other) => {
+    const { state } = await limit(() => storedState(target, other.name));
+    const use = useOf(other, objectsOf(state));
+    return use ? [`  ${other.name} ${use}.`] : [];
+  });
+  const uses = (await Promise.all(found).finally(limit.clearQueue)).flat();
   if (uses.length === 0) return;
   throw new UserError(
     [

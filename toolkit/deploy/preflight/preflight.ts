@@ -1,6 +1,7 @@
-import type { Check } from '../../operate/doctor/check';
+import type { EnvironmentContext } from '../../context';
+import type { Check, CheckReport } from '../../operate/doctor/check';
 import { account } from '../../operate/doctor/checks/account';
-import { type CheckOptions, checkEnvironment } from '../../operate/doctor/doctor';
+import { checkEnvironment } from '../../operate/doctor/doctor';
 import { databases, hostname } from './checks/addresses';
 import { approvals } from './checks/approvals';
 import { clusterContents } from './checks/cluster-contents';
@@ -28,6 +29,7 @@ const checks: readonly Check[] = [
   ...[github, approvals, issuers, hostname, routes, databases, imagePlatforms],
 ];
 
-export function preflight(name: string, options: CheckOptions): Promise<void> {
-  return checkEnvironment(name, checks, options);
+/** Checks what an environment needs before its deployment. Changes nothing. */
+export function preflight(context: EnvironmentContext): Promise<CheckReport> {
+  return checkEnvironment(context, checks);
 }

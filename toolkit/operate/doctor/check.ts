@@ -1,7 +1,6 @@
 import type { Finding } from '../../../checks/compliance/finding';
 import type { Environment } from '../../../config/environment';
-import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import type { VaultVariables } from '../../clients/vault-connection';
+import type { EnvironmentContext } from '../../context';
 
 /** One check. It reads, and changes nothing. */
 export interface Check {
@@ -14,16 +13,11 @@ export interface Check {
   /** Whether the report of an environment has this check. @default - that of every environment */
   readonly concerns?: (environment: Environment) => boolean;
   /** @throws Error if the check cannot be done. Its verdict is `unknown` then. */
-  run(context: Context): Promise<Finding>;
+  run(context: CheckContext): Promise<Finding>;
 }
 
 /** Input of all checks. */
-export interface Context {
-  readonly environment: Environment;
-  /** Stacks of this environment. */
-  readonly stacks: readonly SynthesizedStack[];
-  /** Environment variables of the caller. */
-  readonly variables: VaultVariables & Readonly<Record<string, string | undefined>>;
+export interface CheckContext extends Pick<EnvironmentContext, 'project' | 'environment' | 'stacks' | 'identity'> {
   readonly now: Date;
 }
 
@@ -40,4 +34,9 @@ export function dateOf(date: Date): string {
 export interface Result extends Finding {
   readonly check: string;
   readonly why: string;
+}
+
+/** The result of `doctor`, `preflight` and `verify`. */
+export interface CheckReport {
+  readonly results: readonly Result[];
 }

@@ -1,16 +1,14 @@
-import { colour } from '../../../cli/terminal/colour';
 import type { Environment } from '../../../config/environment';
 import { UserError } from '../../../constructs/user-error';
 import { podNames } from '../../../constructs/vault-server/names';
 import { platform } from '../../../stacks/names';
-import { synthesizeOne } from '../../../synth/synthesize';
-import { ambient, confirmByTyping } from '../../ambient';
 import { type Kubectl, kubectlOf } from '../../clients/kubectl';
 import type { VaultClient } from '../../clients/vault';
-import { locate } from '../../clients/vault-connection';
+import { confirm } from '../../confirm';
+import type { EnvironmentContext } from '../../context';
 import { requireOwnVault } from '../../own-vault';
 import { counted } from '../../text';
-import { VaultPod } from '../roll/pods';
+import { operatorClient, VaultPod } from '../roll/pods';
 import { runSnapshotJob } from '../roll/roll';
 import { removeNodes } from './fewer-nodes';
 import { leaderAmong } from './raft-cluster';
@@ -20,17 +18,25 @@ import { resizing, resizingLines, volumeNames } from './size';
 interface ResizeOptions {
   readonly dryRun?: boolean;
   readonly yes?: boolean;
-  readonly limit: string;
+  /** Time that each step may take. */
+  readonly timeoutSeconds: number;
+}
+
+export interface ResizeResult {
+  readonly outcome: 'unchanged' | 'planned' | 'resized';
 }
 
 /** Does what an apply cannot: removes Vault nodes and grows volumes to the size that the program has, and sees new nodes join. */
-export async function resize(name: string, { dryRun, yes, limit }: ResizeOptions): Promise<void> {
-  const { environment, stacks } = synthesizeOne(name);
+export async function resize(
+  context: EnvironmentContext,
+  { dryRun, yes, timeoutSeconds }: ResizeOptions,
+): Promise<ResizeResult> {
+  const { environment, io } = context;
   requireOwnVault(environment, 'Its owner decides its size.');
-  const { vault: size } = environment;
-  const kubectl = await kubectlOf(ambient(environment));
-  const log = (line: string) => console.error(line);
-  const servers = new Servers(kubectl, log, Number(limit));
+  const { name, vault: size } = environment;
+  const kubectl = await kubectlOf(context);
+  const log = (line: string) => io.info(line);
+  const servers = new Servers(kubectl, log, timeoutSeconds);
   const statefulSet = await servers.statefulSet();
   if (!statefulSet) {
     throw new UserError(`Vault has no StatefulSet. Create it: npx strongroom apply ${name} vault-server`);
@@ -39,20 +45,23 @@ export async function resize(name: string, { dryRun, yes, limit }: ResizeOptions
   const unready = statefulSet.spec.replicas - (statefulSet.status?.readyReplicas ?? 0);
   const joining = unready > 0 ? [`wait until ${counted(unready, 'pod')} can serve, and repair a join that failed`] : [];
   const lines = [...joining, ...resizingLines(size, todo)];
-  if (lines.length === 0) return console.log('All pods are ready, and there is nothing to resize.');
-  console.log([`This ${dryRun ? 'would' : 'will'}:`, ...lines].join('\n  '));
-  if (dryRun) return;
+  if (lines.length === 0) return { outcome: 'unchanged' };
+  io.print([`This ${dryRun ? 'would' : 'will'}:`, ...lines].join('\n  '));
+  if (dryRun) return { outcome: 'planned' };
 
   const removes = todo.leaving.length + todo.gone.length > 0;
-  const { ca, token = '' } = locate(stacks);
-  const needsVault = removes || unready > 0;
-  if (needsVault && !token) throw new UserError('VAULT_TOKEN is not set. Log in to Vault as operator, and set it.');
+  const vault = removes || unready > 0 ? operatorClient(context) : undefined;
   await requireAdministrator(environment, kubectl);
-  if (!yes) await confirm(name);
-  if (needsVault) {
-    const pods = podNames(statefulSet.spec.replicas).map(
-      (pod) => new VaultPod(pod, '', { kubectl, token, ...(ca && { ca }) }),
-    );
+  if (!yes) {
+    await confirm(io, {
+      question: 'Resize Vault?',
+      word: name,
+      action: 'resized',
+      withoutTerminal: 'To resize without a confirmation, add --yes.',
+    });
+  }
+  if (vault) {
+    const pods = podNames(statefulSet.spec.replicas).map((pod) => new VaultPod(pod, '', { kubectl, vault }));
     try {
       await requireOperator(
         await leaderAmong(pods).catch(({ message }: Error) => {
@@ -76,9 +85,7 @@ export async function resize(name: string, { dryRun, yes, limit }: ResizeOptions
     );
   }
   if (hasOldTemplates) await servers.replaceTemplates(gib);
-  console.log(
-    colour.green(`Vault is resized. Apply the change, if you have not yet, and then run npx strongroom roll ${name}`),
-  );
+  return { outcome: 'resized' };
 }
 
 async function requireAdministrator({ cluster }: Environment, kubectl: Kubectl): Promise<void> {
@@ -96,9 +103,4 @@ async function requireAdministrator({ cluster }: Environment, kubectl: Kubectl):
 async function requireOperator(leader: VaultClient): Promise<void> {
   const { status } = await leader.call('POST', 'sys/storage/raft/remove-peer', { body: {} });
   if (status === 403) throw new UserError('Nothing was resized: your token cannot remove nodes. Log in as operator.');
-}
-
-async function confirm(name: string): Promise<void> {
-  if (!process.stdin.isTTY) throw new UserError('Nothing was resized. To resize without a confirmation, add --yes.');
-  await confirmByTyping('Resize Vault?', name, 'resized');
 }

@@ -2,7 +2,8 @@ import { UserError } from '../../../constructs/user-error';
 import { releaseName as name, podNames } from '../../../constructs/vault-server/names';
 import { platform } from '../../../stacks/names';
 import { type Kubectl, type KubernetesObject, type PortForward, trueCondition } from '../../clients/kubectl';
-import { VaultClient } from '../../clients/vault';
+import type { VaultClient } from '../../clients/vault';
+import { type VaultTarget, vaultClient, vaultToken } from '../../clients/vault-connection';
 import { poll } from '../../poll';
 import type { RaftNode } from './rolling-restart';
 
@@ -27,9 +28,8 @@ interface Pod extends KubernetesObject {
 
 export interface PodsProps {
   readonly kubectl: Kubectl;
-  /** PEM of the certificate authority. @default - the authorities that Node.js trusts */
-  readonly ca?: string;
-  readonly token: string;
+  /** The clients of the pods get its token and TLS settings. */
+  readonly vault: VaultClient;
   /** Tag of the image that the environment deploys. */
   readonly version: string;
   /** Time that a pod may take to become ready. A load balancer needs minutes to register it. @default 600 */
@@ -37,6 +37,15 @@ export interface PodsProps {
 }
 
 const { vaultNamespace: namespace } = platform;
+
+/** Returns a client for {@link PodsProps}. Sends no request, because only the pods may be reachable. @throws UserError without a token. */
+export function operatorClient(target: VaultTarget): VaultClient {
+  const { vault } = vaultClient(target);
+  const token = vaultToken(target.identity);
+  if (!token) throw new UserError('VAULT_TOKEN is not set. Log in to Vault as operator, and set it to your token.');
+  vault.useToken(token);
+  return vault;
+}
 
 /** Returns the pods of Vault. @throws UserError if their StatefulSet replaces them by itself, or deploys another version than ours. */
 export async function findPods(props: PodsProps): Promise<readonly VaultPod[]> {
@@ -80,10 +89,10 @@ export class VaultPod implements RaftNode {
 
   async client(): Promise<VaultClient> {
     if (this.connection) return this.connection.vault;
-    const { kubectl, ca, token } = this.props;
+    const { kubectl, vault } = this.props;
     const forward = await kubectl.portForward(namespace, this.name, 8200);
     // The certificate of every pod is valid for 127.0.0.1.
-    const connection = { forward, vault: new VaultClient(`https://127.0.0.1:${forward.port}`, ca, token) };
+    const connection = { forward, vault: vault.at(`https://127.0.0.1:${forward.port}`) };
     this.connection = connection;
     void forward.ended.then(() => {
       if (this.connection === connection) this.connection = undefined;

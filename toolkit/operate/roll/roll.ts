@@ -1,53 +1,52 @@
-import { colour } from '../../../cli/terminal/colour';
 import { versionsOf } from '../../../config/versions-of';
 import { snapshotJobName } from '../../../constructs/snapshots/snapshot-job';
 import { UserError } from '../../../constructs/user-error';
 import { platform } from '../../../stacks/names';
-import { synthesizeOne } from '../../../synth/synthesize';
-import { ambient } from '../../ambient';
 import { type Kubectl, type KubernetesObject, kubectlOf, trueCondition } from '../../clients/kubectl';
-import { locate } from '../../clients/vault-connection';
+import type { EnvironmentContext } from '../../context';
 import { requireOwnVault } from '../../own-vault';
 import { poll } from '../../poll';
-import { counted } from '../../text';
-import { findPods } from './pods';
+import { findPods, operatorClient } from './pods';
 import { planRestart, rollingRestart } from './rolling-restart';
 
 interface RollOptions {
   readonly dryRun?: boolean;
-  readonly limit: string;
+  /** Time that a node may take to become healthy again. */
+  readonly timeoutSeconds: number;
 }
 
-export async function roll(name: string, { dryRun, limit }: RollOptions): Promise<void> {
-  const timeoutSeconds = Number(limit);
-  if (!Number.isInteger(timeoutSeconds) || timeoutSeconds < 1) {
-    throw new UserError(`--limit cannot be '${limit}'. Use a whole number of seconds, for example 180.`);
-  }
-  const { environment, stacks } = synthesizeOne(name);
+/** Nodes are listed in the order of their restart. */
+export type RollResult =
+  | { readonly outcome: 'rolled'; readonly restarted: readonly string[] }
+  | {
+      readonly outcome: 'planned';
+      readonly pending: readonly string[];
+      readonly leader: string;
+      readonly failureTolerance: number;
+    };
+
+/** Restarts the nodes of Vault that do not run the deployed version and configuration, one at a time. */
+export async function roll(context: EnvironmentContext, { dryRun, timeoutSeconds }: RollOptions): Promise<RollResult> {
+  const { environment, io } = context;
   requireOwnVault(environment, 'Its owner restarts and upgrades it.');
-  const { ca, token } = locate(stacks);
-  if (!token) throw new UserError('VAULT_TOKEN is not set. Log in to Vault as operator, and set it to your token.');
-  const kubectl = await kubectlOf(ambient(environment));
+  const vault = operatorClient(context);
+  const kubectl = await kubectlOf(context);
   const { tag: version } = versionsOf(environment).images.vault;
-  const nodes = await findPods({ kubectl, token, version, ...(ca && { ca }) });
-  const log = (line: string) => console.error(line);
+  const nodes = await findPods({ kubectl, vault, version });
+  const log = (line: string) => io.info(line);
   try {
     if (dryRun) {
       const { pending, health } = await planRestart({ nodes, version, log, timeoutSeconds });
-      const names = pending.map((node) => node.name);
-      console.log(names.length > 0 ? `Would restart ${names.join(', ')}, in this order.` : upToDate);
-      console.log(`${health.leader.name} is the leader. ${counted(health.failureTolerance, 'node')} can fail.`);
-      return;
+      const { leader, failureTolerance } = health;
+      return { outcome: 'planned', pending: pending.map(({ name }) => name), leader: leader.name, failureTolerance };
     }
     const takeSnapshot = () => runSnapshotJob(kubectl, log);
     const restarted = await rollingRestart({ nodes, version, takeSnapshot, log, timeoutSeconds });
-    console.log(restarted.length > 0 ? colour.green(`Restarted ${restarted.join(', ')}.`) : upToDate);
+    return { outcome: 'rolled', restarted };
   } finally {
     await Promise.all(nodes.map((node) => node.close()));
   }
 }
-
-const upToDate = 'All nodes run the deployed version and configuration.';
 
 /**
  * Runs the scheduled snapshot job now, so that the operator needs no permission to read snapshots.

@@ -6,6 +6,7 @@ import { Deployment } from '../../../../toolkit/deploy/bootstrap/deployment';
 import { fakeTerraform } from '../../../cli/fake-terraform';
 import { useAws } from '../../../cli/use-aws';
 import { restoreAfterEach } from '../../../conditions';
+import { targetOf } from '../../../context';
 import { type AwsAnswers, awsStub, noSuchEntity } from '../../../servers/aws-stub';
 
 restoreAfterEach();
@@ -33,7 +34,7 @@ beforeEach(async () => {
     DescribeKey: { body: { KeyMetadata: { KeyId: 'key-1', KeyState: 'Enabled' } } },
     GetOpenIDConnectProvider: provider,
   }));
-  deployment = new Deployment(environments.find(({ name }) => name === 'dev')!, stack);
+  deployment = new Deployment(targetOf(environments.find(({ name }) => name === 'dev')!), stack);
   mkdirSync(join(deployment.state.file, '..'), { recursive: true });
   rmSync(deployment.state.file, { force: true });
   terraform = fakeTerraform(folder);

@@ -2,6 +2,7 @@ import { existingResources } from '../../../../toolkit/deploy/bootstrap/existing
 import type { State } from '../../../../toolkit/terraform/state-store';
 import { synthesizeAll } from '../../../all-stacks';
 import { useAws } from '../../../cli/use-aws';
+import { targetOf } from '../../../context';
 import { type AwsAnswers, awsStub, noSuchEntity } from '../../../servers/aws-stub';
 
 const { environments, stacks } = synthesizeAll();
@@ -25,7 +26,7 @@ async function ids(given: AwsAnswers, state?: State) {
   const buckets = stack.resources('aws_s3_bucket').map(({ config }) => [`HEAD /${config['bucket']}`, {}]);
   const iam = ['GetRole', 'GetPolicy', 'GetOpenIDConnectProvider'].map(found);
   answers = { ...Object.fromEntries([...buckets, ...iam]), ...given };
-  return (await existingResources(environment, stack, state)).map(({ id }) => id).sort();
+  return (await existingResources(targetOf(environment), stack, state)).map(({ id }) => id).sort();
 }
 const named = [
   'arn:aws:iam::111122223333:oidc-provider/token.actions.githubusercontent.com',

@@ -4,6 +4,7 @@ import { NamedRoles } from '../../../../toolkit/deploy/bootstrap/named-roles';
 import { synthesizeAll } from '../../../all-stacks';
 import { useAws } from '../../../cli/use-aws';
 import { decide } from '../../../constructs/ci/decide';
+import { targetOf } from '../../../context';
 import { parseEnvironment } from '../../../example/project';
 import { type AwsAnswers, accountWithRoles, awsStub, noSuchEntity } from '../../../servers/aws-stub';
 
@@ -26,12 +27,12 @@ const requests = (action: string) =>
 
 test('no role is created if all exist', async () => {
   answers = { GetRole: done('GetRole') };
-  expect(await new NamedRoles(environment).missing()).toEqual([]);
+  expect(await new NamedRoles(targetOf(environment)).missing()).toEqual([]);
 });
 
 test('roles of the same name at another path or in another case are refused, with both ARNs', async () => {
   answers = accountWithRoles(`${roles}/Admin`, `${roles}/break-glass`, `${roles}/recovery/devops`);
-  await expect(new NamedRoles(environment).missing()).rejects.toThrow(
+  await expect(new NamedRoles(targetOf(environment)).missing()).rejects.toThrow(
     `Nothing was changed.\n${roles}/platform/break-glass cannot exist beside ${roles}/break-glass.\n` +
       `${roles}/recovery/admin cannot exist beside ${roles}/Admin.\nFor each,`,
   );
@@ -48,7 +49,7 @@ describe('in an account without roles', () => {
   };
 
   test('each role that the environment names is created once, with its path', async () => {
-    const named = new NamedRoles(environment);
+    const named = new NamedRoles(targetOf(environment));
     for (const role of await named.missing()) await named.create(role);
     expect(requests('CreateServiceLinkedRole').map((one) => one.get('AWSServiceName'))).toEqual([
       'autoscaling.amazonaws.com',

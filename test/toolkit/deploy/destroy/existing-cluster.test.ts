@@ -6,6 +6,7 @@ import {
 import { whatIsKept } from '../../../../toolkit/deploy/destroy/kept';
 import { fakeKubectl, kubeConfig, kubectlCalls } from '../../../cli/fake-kubectl';
 import { useAws } from '../../../cli/use-aws';
+import { targetOf } from '../../../context';
 import { guest, synthesizeOnly } from '../../../existing-platform';
 import { awsStub } from '../../../servers/aws-stub';
 
@@ -27,20 +28,22 @@ useAws(() => stub.url);
 test('objects in an existing cluster are deleted, and those inside Vault are only forgotten', async () => {
   const samples = ['aws_iam_role.a', 'helm_release.a', 'kubernetes_namespace_v1.a', 'vault_mount.a'];
   fakeKubectl({ 'config view': kubeConfig(endpoint), 'auth can-i': 'yes' });
-  expect(samples.filter(await deletedResources(environment, deployed))).toEqual(samples.slice(0, 3));
-  expect(samples.filter(await deletedResources({ ...environment, existing: {} }, deployed))).toEqual([
+  expect(samples.filter(await deletedResources(targetOf(environment), deployed))).toEqual(samples.slice(0, 3));
+  expect(samples.filter(await deletedResources(targetOf({ ...environment, existing: {} }), deployed))).toEqual([
     'aws_iam_role.a',
   ]);
 });
 
 test('nothing is destroyed by someone who could not empty the cluster', async () => {
   fakeKubectl({ 'config view': kubeConfig(endpoint) });
-  await expect(deletedResources(environment, deployed)).rejects.toThrow(/^Nothing was destroyed.*cluster shared/);
+  await expect(deletedResources(targetOf(environment), deployed)).rejects.toThrow(
+    /^Nothing was destroyed.*cluster shared/,
+  );
 });
 
 test('load balancers of Ingresses are deleted before their controller, in our namespaces only', async () => {
   fakeKubectl({ 'config view': kubeConfig(endpoint), delete: 'deleted' });
-  for (const one of deployed) await releaseObjects(environment, one);
+  for (const one of deployed) await releaseObjects(targetOf(environment), one);
   expect(
     kubectlCalls()
       .filter((call) => call.startsWith('delete'))

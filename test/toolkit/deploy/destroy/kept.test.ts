@@ -1,6 +1,7 @@
 import { type Deployed, lockedUntil, logsOf, whatIsKept } from '../../../../toolkit/deploy/destroy/kept';
 import { synthesizeAll } from '../../../all-stacks';
 import { useAws } from '../../../cli/use-aws';
+import { targetOf } from '../../../context';
 import { loadEnvironments } from '../../../example/project';
 import { type AwsAnswers, awsStub } from '../../../servers/aws-stub';
 
@@ -37,7 +38,7 @@ describe('locked snapshots', () => {
       [`GET /${first!.config['bucket']}`]: listing(contents),
       ...Object.fromEntries(others.map(({ config }) => [`GET /${config['bucket']}`, listing([])])),
     };
-    const date = await lockedUntil(environment(name), stack(`${name}-snapshots`));
+    const date = await lockedUntil(targetOf(environment(name)), stack(`${name}-snapshots`));
     return date && Math.round((Number(date) - Date.now()) / DAY);
   };
 

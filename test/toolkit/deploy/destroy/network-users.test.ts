@@ -4,6 +4,7 @@ import { refuseWhileInUse } from '../../../../toolkit/deploy/destroy/network-use
 import { resource, stackOf } from '../../../checks/guardrails/findings';
 import { fakeKubectl } from '../../../cli/fake-kubectl';
 import { useAws } from '../../../cli/use-aws';
+import { FakeIo, targetOf } from '../../../context';
 import { parseEnvironment } from '../../../example/project';
 import { type AwsAnswers, awsStub, ec2Answer } from '../../../servers/aws-stub';
 
@@ -45,7 +46,9 @@ function refusal(interfaces: readonly string[], groups: readonly string[] = [], 
       ...groups,
     ]),
   };
-  return refuseWhileInUse(prod, 'prod-network').catch(({ message }: Error) => message);
+  return refuseWhileInUse({ ...targetOf(prod), io: new FakeIo() }, 'prod-network').catch(
+    ({ message }: Error) => message,
+  );
 }
 
 test('what the stack owns does not stop its destruction', async () => {
@@ -95,6 +98,8 @@ test('the cluster is needed from the start while Vault has a load balancer, and 
   const deployed = [{ stack, addresses: ['kubernetes_service_v1.it'] }];
   fakeKubectl({});
   answers = { 'GET /clusters/strongroom-prod': { body: { cluster: { endpoint: stub.url } } } };
-  await expect(refuseWithoutCluster(prod, deployed)).rejects.toThrow(/^Nothing was destroyed\..* reaches the cluster/);
-  await expect(refuseWithoutCluster(prod, [{ stack, addresses: [] }])).resolves.toBeUndefined();
+  await expect(refuseWithoutCluster(targetOf(prod), deployed)).rejects.toThrow(
+    /^Nothing was destroyed\..* reaches the cluster/,
+  );
+  await expect(refuseWithoutCluster(targetOf(prod), [{ stack, addresses: [] }])).resolves.toBeUndefined();
 });

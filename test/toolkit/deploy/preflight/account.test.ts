@@ -9,6 +9,7 @@ import { instanceTypes } from '../../../../toolkit/deploy/preflight/checks/insta
 import { roles } from '../../../../toolkit/deploy/preflight/checks/roles';
 import { routes } from '../../../../toolkit/deploy/preflight/checks/routes';
 import type { Check } from '../../../../toolkit/operate/doctor/check';
+import { checkContext } from '../../../check-context';
 import { resource, stackOf } from '../../../checks/guardrails/findings';
 import { useAws } from '../../../cli/use-aws';
 import { testUnless } from '../../../conditions';
@@ -28,12 +29,14 @@ afterAll(async () => {
 });
 
 const run = (check: Check, changes: object = {}, stacks: ReturnType<typeof stackOf>[] = []) =>
-  check.run({
-    environment: parseEnvironment({ ...prod, ...changes }),
-    stacks,
-    variables: process.env,
-    now: new Date(),
-  });
+  check.run(
+    checkContext({
+      environment: parseEnvironment({ ...prod, ...changes }),
+      stacks,
+      variables: process.env,
+      now: new Date(),
+    }),
+  );
 
 describe('instance types', () => {
   const offer = (zonesByType: Readonly<Record<string, string>>, changes: object = {}) => {

@@ -1,4 +1,5 @@
 import { approvals } from '../../../../toolkit/deploy/preflight/checks/approvals';
+import { checkContext } from '../../../check-context';
 import { restoreAfterEach } from '../../../conditions';
 import { example } from '../../../example/project';
 
@@ -11,7 +12,7 @@ function run(name: string, visibility: string, type: string, plan?: string, issu
   });
   const found = example.environments.find((one) => one.name === name)!;
   const environment = { ...found, issuers: { ...found.issuers, ...(issuer && { github: issuer }) } };
-  return approvals.run({ environment, stacks: [], variables: {}, now: new Date() });
+  return approvals.run(checkContext({ environment, stacks: [], variables: {}, now: new Date() }));
 }
 
 test.each([

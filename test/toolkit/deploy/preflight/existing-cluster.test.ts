@@ -1,6 +1,7 @@
 import { clusterContents } from '../../../../toolkit/deploy/preflight/checks/cluster-contents';
 import { existingCluster } from '../../../../toolkit/deploy/preflight/checks/existing-cluster';
 import { runCheck } from '../../../../toolkit/operate/doctor/doctor';
+import { checkContext } from '../../../check-context';
 import { fakeKubectl, kubeConfig } from '../../../cli/fake-kubectl';
 import { useAws } from '../../../cli/use-aws';
 import { guest, synthesizeOnly } from '../../../existing-platform';
@@ -37,7 +38,7 @@ function run(id: string, inAws: AwsAnswers = {}, inCluster: Parameters<typeof fa
   fakeKubectl({ 'config view': kubeConfig(endpoint), ...inCluster });
   const check = [...existingCluster, ...clusterContents].find((one) => one.id === id)!;
   expect(check.concerns!(environment)).toBe(true);
-  return runCheck(check, { environment, stacks, variables: {}, now: new Date() }, 600);
+  return runCheck(check, checkContext({ environment, stacks, variables: {}, now: new Date() }), 600);
 }
 const named = (...names: readonly string[]) => [{ items: names.map((name) => ({ metadata: { name } })) }];
 

@@ -5,6 +5,7 @@ import { sealKey } from '../../../../toolkit/deploy/preflight/existing/keys';
 import { vpc } from '../../../../toolkit/deploy/preflight/existing/vpc';
 import type { Check } from '../../../../toolkit/operate/doctor/check';
 import { sealKey as doctorsKey } from '../../../../toolkit/operate/doctor/checks/keys';
+import { checkContext } from '../../../check-context';
 import { useAws } from '../../../cli/use-aws';
 import { existing, synthesizeAdopted } from '../../../existing-parts';
 import { changed } from '../../../refusals/rows';
@@ -34,7 +35,7 @@ function table(check: Check, fitting: AwsAnswers, rows: readonly Row[]): void {
     const [, , other, field] = row;
     answers = { ...fitting, ...other };
     const given = field ? (changed(environment, ...field) as typeof environment) : environment;
-    const finding = await check.run({ environment: given, stacks, variables: {}, now: new Date() });
+    const finding = await check.run(checkContext({ environment: given, stacks, variables: {}, now: new Date() }));
     expect(`${finding.verdict}: ${finding.found}. ${finding.fix}`).toContain(text);
     expect(finding.verdict).toBe(verdict);
   });

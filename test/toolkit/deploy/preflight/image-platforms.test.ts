@@ -1,4 +1,5 @@
 import { imagePlatforms } from '../../../../toolkit/deploy/preflight/checks/image-platforms';
+import { checkContext } from '../../../check-context';
 import { resource, stackOf } from '../../../checks/guardrails/findings';
 import { restoreAfterEach } from '../../../conditions';
 import { parseEnvironment } from '../../../example/project';
@@ -40,12 +41,14 @@ function run(vault: string, general: string, images: readonly string[], part = '
     stackOf({ resource: { aws_eks_node_group: groups } }, 'cluster'),
     stackOf(resource('kubernetes_job_v1', { container: images.map((image) => ({ image })) }), part),
   ];
-  return imagePlatforms.run({
-    environment: parseEnvironment(smallEnvironment),
-    stacks,
-    variables: {},
-    now: new Date(),
-  });
+  return imagePlatforms.run(
+    checkContext({
+      environment: parseEnvironment(smallEnvironment),
+      stacks,
+      variables: {},
+      now: new Date(),
+    }),
+  );
 }
 
 test('images with an index for both architectures pass', async () => {

@@ -10,6 +10,7 @@ import { addresses, vcpus } from '../../../../toolkit/deploy/preflight/checks/qu
 import { roles } from '../../../../toolkit/deploy/preflight/checks/roles';
 import type { Check } from '../../../../toolkit/operate/doctor/check';
 import { synthesizeAll } from '../../../all-stacks';
+import { checkContext } from '../../../check-context';
 import { resource, stackOf } from '../../../checks/guardrails/findings';
 import { useAws } from '../../../cli/use-aws';
 import { restoreAfterEach } from '../../../conditions';
@@ -34,7 +35,7 @@ const run = (
 ) => {
   const environment = { ...environments.find((one) => one.name === name)!, ...changes };
   const ofName = own ?? stacks.filter((stack) => stack.environment.name === name);
-  return check.run({ environment, stacks: ofName, variables: {}, now: new Date() });
+  return check.run(checkContext({ environment, stacks: ofName, variables: {}, now: new Date() }));
 };
 
 test('example values are a failure, except in a disposable environment', async () => {

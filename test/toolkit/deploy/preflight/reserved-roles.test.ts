@@ -1,5 +1,6 @@
 import { reservedRoles } from '../../../../toolkit/deploy/preflight/checks/reserved-roles';
 import { synthesizeAll } from '../../../all-stacks';
+import { checkContext } from '../../../check-context';
 import { useAws } from '../../../cli/use-aws';
 import { type AwsAnswers, awsStub } from '../../../servers/aws-stub';
 
@@ -27,12 +28,14 @@ function run(names: readonly string[], boundary?: string) {
   };
   const { environments, stacks } = synthesizeAll();
   const prod = environments.find(({ name }) => name === 'prod')!;
-  return reservedRoles.run({
-    environment: { ...prod, logins: { ...prod.logins, roleArns: { 'ci-apply': [`${iam}:role/${runner}`] } } },
-    stacks: stacks.filter(({ environment }) => environment.name === 'prod'),
-    variables: {},
-    now: new Date(),
-  });
+  return reservedRoles.run(
+    checkContext({
+      environment: { ...prod, logins: { ...prod.logins, roleArns: { 'ci-apply': [`${iam}:role/${runner}`] } } },
+      stacks: stacks.filter(({ environment }) => environment.name === 'prod'),
+      variables: {},
+      now: new Date(),
+    }),
+  );
 }
 
 test('roles of stacks, of tenants and with other names are fine', async () => {

@@ -4,6 +4,7 @@ import { account, state } from '../../../../toolkit/operate/doctor/checks/accoun
 import { auditLogs } from '../../../../toolkit/operate/doctor/checks/audit-logs';
 import { recoveryShareCopies, sealKey, sealKeyReplica } from '../../../../toolkit/operate/doctor/checks/keys';
 import { snapshotAge, snapshotCopyAge } from '../../../../toolkit/operate/doctor/checks/snapshots';
+import { checkContext } from '../../../check-context';
 import { useAws } from '../../../cli/use-aws';
 import { parseEnvironment } from '../../../example/project';
 import { type AwsAnswers, awsStub, timeIn } from '../../../servers/aws-stub';
@@ -20,7 +21,7 @@ afterAll(() => stub.stop());
 const NOW = new Date('2026-11-22T08:00:00Z');
 const run = (check: Check, given: AwsAnswers, variables = {}) => {
   answers = given;
-  return check.run({ environment, stacks: [], variables, now: NOW });
+  return check.run(checkContext({ environment, stacks: [], variables, now: NOW }));
 };
 
 const caller = (id: string): AwsAnswers => ({
@@ -182,7 +183,7 @@ test.each<[string, AwsAnswers, string]>([
 
 test('without a recovery region, checks of copies are ok', async () => {
   const { recoveryRegion: _, ...seal } = environment.seal;
-  const context = { environment: { ...environment, seal }, stacks: [], variables: {}, now: NOW };
+  const context = checkContext({ environment: { ...environment, seal }, stacks: [], variables: {}, now: NOW });
   expect(await recoveryShareCopies.run(context)).toEqual({ verdict: 'ok', found: 'not configured' });
   expect(await snapshotCopyAge.run(context)).toEqual({ verdict: 'ok', found: 'not configured' });
 });

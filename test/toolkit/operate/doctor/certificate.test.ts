@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { createServer, type Server } from 'node:tls';
 import { staging } from '../../../../environments/staging';
 import { certificate } from '../../../../toolkit/operate/doctor/checks/certificate';
+import { checkContext } from '../../../check-context';
 import { parseEnvironment } from '../../../example/project';
 import { Authority } from '../../../servers/authority';
 
@@ -24,7 +25,7 @@ afterAll(() => server.close());
 const run = (hours: number, variables: Readonly<Record<string, string>> = {}) => {
   const now = new Date(Date.now() + hours * 3_600_000);
   const all = { VAULT_ADDR: address, VAULT_CACERT: join(folder, 'ca.crt'), ...variables };
-  return certificate.run({ environment: parseEnvironment(staging), stacks: [], variables: all, now });
+  return certificate.run(checkContext({ environment: parseEnvironment(staging), stacks: [], variables: all, now }));
 };
 
 test.each([

@@ -4,6 +4,7 @@ import { Eks } from '../../../../region/eks';
 import { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import type { Check } from '../../../../toolkit/operate/doctor/check';
 import { addOns, cluster, nodes, releases, volumes } from '../../../../toolkit/operate/doctor/checks/cluster';
+import { checkContext } from '../../../check-context';
 import { fakeKubectl, kubeConfig } from '../../../cli/fake-kubectl';
 import { useAws } from '../../../cli/use-aws';
 import { parseEnvironment } from '../../../example/project';
@@ -20,7 +21,7 @@ useAws(() => eks.url);
 
 const post = (path: string, body: object) => fetch(`${eks.url}${path}`, { method: 'POST', body: JSON.stringify(body) });
 const run = (check: Check, now = '2026-11-22', stacks: readonly SynthesizedStack[] = []) =>
-  check.run({ environment, stacks, variables: {}, now: new Date(now) });
+  check.run(checkContext({ environment, stacks, variables: {}, now: new Date(now) }));
 const make = (version: string) => post('/clusters', { name: 'strongroom-prod', version });
 
 test.each([

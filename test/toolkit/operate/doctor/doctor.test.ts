@@ -1,13 +1,14 @@
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
+import { exitCode, reportLines } from '../../../../cli/operate/check-report';
 import { staging } from '../../../../environments/staging';
 import type { Check } from '../../../../toolkit/operate/doctor/check';
-import { checks, exitCode, runCheck } from '../../../../toolkit/operate/doctor/doctor';
-import { reportLines } from '../../../../toolkit/operate/doctor/report';
+import { checks, runCheck } from '../../../../toolkit/operate/doctor/doctor';
+import { checkContext } from '../../../check-context';
 import { runProgram } from '../../../cli/run-program';
 import { parseEnvironment } from '../../../example/project';
 
 const check = (id: string, run: Check['run']): Check => ({ id, why: `why ${id} matters`, run });
-const context = { environment: parseEnvironment(staging), stacks: [], variables: {}, now: new Date() };
+const context = checkContext({ environment: parseEnvironment(staging), stacks: [], variables: {}, now: new Date() });
 const failing = async () => {
   throw new Error('Not logged in.\nDetails');
 };

@@ -7,6 +7,7 @@ import { asCaller } from '../../../../toolkit/operate/doctor/checks/compliance';
 import { leases, tokens } from '../../../../toolkit/operate/doctor/checks/tokens';
 import { raft, vault, vaultVersion } from '../../../../toolkit/operate/doctor/checks/vault';
 import { runCheck } from '../../../../toolkit/operate/doctor/doctor';
+import { checkContext } from '../../../check-context';
 import { type Reply, type Request, vaultStub } from '../../../cli/vault-stub';
 import { parseEnvironment } from '../../../example/project';
 
@@ -24,7 +25,7 @@ const run = async (check: Check, replies: Readonly<Record<string, object>>, vari
   const all: Readonly<Record<string, object>> = { [HEALTH]: { version: images.vault.tag }, ...replies };
   reply = ({ line, body }) => all[`${line} ${body?.accessor ?? ''}`.trim()] ?? all[line];
   const everything = { VAULT_ADDR: stub.address, VAULT_TOKEN: 'hvs.known-to-nobody', ...variables };
-  return runCheck(check, { environment, stacks: [], variables: everything, now: new Date() });
+  return runCheck(check, checkContext({ environment, stacks: [], variables: everything, now: new Date() }));
 };
 
 test('vault: must be unsealed', async () => {

@@ -1,6 +1,7 @@
 import { caller } from '../../../../cli/caller';
 import { images } from '../../../../config/versions';
 import { Kubectl } from '../../../../toolkit/clients/kubectl';
+import { VaultClient } from '../../../../toolkit/clients/vault';
 import { findPods } from '../../../../toolkit/operate/roll/pods';
 import { fakeKubectl, kubeConfig, kubectlCalls } from '../../../cli/fake-kubectl';
 
@@ -36,7 +37,7 @@ const pod = (uid: string, revision = 'vault-new', running = true, ready = runnin
 async function find(answers: Readonly<Record<string, readonly object[] | string>>, startSeconds = 30) {
   fakeKubectl({ 'config view': kubeConfig(ENDPOINT), ...answers });
   const kubectl = await Kubectl.of(caller().identity, 'strongroom-prod', ENDPOINT);
-  return findPods({ kubectl, token: 'unused', version: tag, startSeconds });
+  return findPods({ kubectl, vault: new VaultClient('https://127.0.0.1'), version: tag, startSeconds });
 }
 const STATEFUL_SET = 'get -n vault statefulset vault';
 const POD = 'get -n vault pod vault-1';

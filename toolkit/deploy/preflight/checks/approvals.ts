@@ -9,7 +9,7 @@ const enterprisePlans = ['enterprise', 'business', 'business_plus'];
 export const approvals: Check = {
   id: 'approvals',
   why: 'In a private repository, only GitHub Enterprise Cloud waits for reviewers. With another plan, each merge is applied without an approval.',
-  run: async ({ environment: { issuers, logins, production }, variables }) => {
+  run: async ({ environment: { issuers, logins, production }, identity }) => {
     if (!logins.github) return ok('not configured');
     if (issuers.github.endsWith('/_services/token')) {
       return warning(
@@ -18,7 +18,7 @@ export const approvals: Check = {
       );
     }
     if (issuers.github !== 'https://token.actions.githubusercontent.com') return ok(`not checked: ${issuers.github}`);
-    const repository = await askGithub(`repositories/${logins.github.repositoryId}`, variables);
+    const repository = await askGithub(`repositories/${logins.github.repositoryId}`, identity);
     if (!repository) return warning('not checked: the repository was not found', 'make the check github pass first');
     const { full_name: name, visibility } = repository;
     // Only enterprises have internal repositories.
@@ -27,7 +27,7 @@ export const approvals: Check = {
     const owner = repository['owner'] as { readonly login: string; readonly type: string };
     const account =
       owner.type === 'Organization'
-        ? await askGithub(`orgs/${owner.login}`, variables)
+        ? await askGithub(`orgs/${owner.login}`, identity)
         : { plan: { name: 'of a personal account' } };
     const plan = (account?.['plan'] as { readonly name: string } | undefined)?.name;
     if (plan === undefined) {

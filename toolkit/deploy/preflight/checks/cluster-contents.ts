@@ -4,8 +4,8 @@ import { ownLabels, platform } from '../../../../stacks/names';
 import { customResources } from '../../../../synth/custom-resources';
 import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { blocks } from '../../../../synth/terraform-json';
-import { ambient } from '../../../ambient';
 import { type KubernetesObject, kubectlOf } from '../../../clients/kubectl';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 import { nodes } from '../../../operate/doctor/checks/cluster';
 import { chartsOf } from '../../../review/list';
@@ -17,8 +17,8 @@ type Listed = KubernetesObject & {
   };
 };
 
-async function list(environment: Environment, ...what: readonly string[]): Promise<readonly Listed[]> {
-  return (await (await kubectlOf(ambient(environment))).get<{ readonly items: readonly Listed[] }>(...what)).items;
+async function list(target: Target, ...what: readonly string[]): Promise<readonly Listed[]> {
+  return (await (await kubectlOf(target)).get<{ readonly items: readonly Listed[] }>(...what)).items;
 }
 
 const namesOf = (objects: readonly Listed[]) => objects.map(({ metadata }) => metadata.name);
@@ -29,8 +29,8 @@ const storage: Check = {
   why: 'Vault and Prometheus keep their data on volumes of the EBS CSI driver.',
   concerns: (environment) =>
     runsVault(environment) || (inExistingCluster(environment) && environment.monitoring !== false),
-  run: async ({ environment }) =>
-    namesOf(await list(environment, 'csidrivers')).includes('ebs.csi.aws.com')
+  run: async (context) =>
+    namesOf(await list(context, 'csidrivers')).includes('ebs.csi.aws.com')
       ? ok('ebs.csi.aws.com')
       : failure('the cluster has no driver ebs.csi.aws.com', 'ask its owner for the add-on aws-ebs-csi-driver'),
 };
@@ -39,8 +39,9 @@ const agents: Check = {
   id: 'node-agents',
   why: 'Kubernetes accepts network policies even if nothing enforces them. Pods of tenants get their IAM roles from an agent.',
   concerns: inExistingCluster,
-  run: async ({ environment, stacks }) => {
-    const sets = await list(environment, 'daemonsets', '--all-namespaces');
+  run: async (context) => {
+    const { environment, stacks } = context;
+    const sets = await list(context, 'daemonsets', '--all-namespaces');
     const needsAgent = stacks.some((stack) => stack.resources('aws_eks_pod_identity_association').length > 0);
     const enforcer = sets.find(
       ({ metadata, spec }) =>
@@ -78,12 +79,13 @@ const controllers: Check = {
   id: 'controllers',
   why: 'A second copy of a controller would compete with the first for the objects of all teams.',
   concerns: inExistingCluster,
-  run: async ({ environment, stacks }) => {
-    const kubectl = await kubectlOf(ambient(environment));
+  run: async (context) => {
+    const { environment, stacks } = context;
+    const kubectl = await kubectlOf(context);
     const kinds = (await kubectl.run('get', 'customresourcedefinitions', '-o', 'name'))
       .split('\n')
       .map((line) => line.split('/')[1]);
-    const namespaces = await list(environment, 'namespaces');
+    const namespaces = await list(context, 'namespaces');
     const ours = namesOf(namespaces.filter((one) => isOwn(environment, one)));
     const installed = chartsOf(stacks).map(({ name }) => name);
     const releases = stacks.flatMap((stack) => stack.resources('helm_release'));
@@ -127,8 +129,9 @@ const names: Check = {
   id: 'cluster-names',
   why: 'The environment creates these objects, and destroy deletes them with all that they contain.',
   concerns: inExistingCluster,
-  run: async ({ environment, stacks }) => {
-    const namespaces = await list(environment, 'namespaces');
+  run: async (context) => {
+    const { environment, stacks } = context;
+    const namespaces = await list(context, 'namespaces');
     const wanted = declared(stacks, 'kubernetes_namespace_v1');
     const taken = namesOf(namespaces.filter((one) => !isOwn(environment, one))).filter((name) => wanted.includes(name));
     const problems = taken.map((name) => `namespace/${name}`);
@@ -142,8 +145,7 @@ const names: Check = {
         ),
       };
       for (const [kind, own] of Object.entries(classes)) {
-        for (const name of namesOf(await list(environment, kind)))
-          if (own.includes(name)) problems.push(`${kind}/${name}`);
+        for (const name of namesOf(await list(context, kind))) if (own.includes(name)) problems.push(`${kind}/${name}`);
       }
     }
     if (problems.length === 0) return ok(`no conflict with ${wanted.join(', ')}`);

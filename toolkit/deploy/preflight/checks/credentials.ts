@@ -2,12 +2,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { failure, ok } from '../../../../checks/compliance/finding';
-import type { Environment } from '../../../../config/environment';
 import { UserError } from '../../../../constructs/user-error';
 import { stateBucket, stateKey } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
 import { callerIn } from '../../../clients/aws';
 import { Terraform, terraformVersion } from '../../../clients/terraform';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 
 /**
@@ -17,9 +16,10 @@ import type { Check } from '../../../operate/doctor/check';
 export const credentials: Check = {
   id: 'terraform-login',
   why: 'Terraform cannot read every kind of login that the AWS CLI can.',
-  run: async ({ environment, variables }) => {
-    await Promise.all([callerIn(ambient(environment)), terraformVersion()]);
-    const error = await backendError(environment, variables);
+  run: async (context) => {
+    const { identity } = context;
+    await Promise.all([callerIn(context), terraformVersion()]);
+    const error = await backendError(context);
     // S3 has answered. Before bootstrap, the bucket does not exist.
     if (error === undefined || /NoSuchBucket|operation error S3: .*StatusCode: 40[34]/.test(error)) {
       return ok('Terraform can log in');
@@ -37,7 +37,7 @@ export const credentials: Check = {
     if (!source && !/No valid credential sources|shared config/i.test(error)) {
       throw new UserError(`Terraform cannot open the state bucket: ${error.slice(0, 200)}`);
     }
-    const profile = source ?? variables['AWS_PROFILE'] ?? 'default';
+    const profile = source ?? identity.variables['AWS_PROFILE'] ?? 'default';
     return failure(
       `Terraform cannot read the profile ${profile}${source ? ' as a source_profile' : ''}`,
       `add a profile to ~/.aws/config with: credential_process = aws configure export-credentials --profile ${profile} --format process\n` +
@@ -47,10 +47,7 @@ export const credentials: Check = {
 };
 
 /** Initializes a configuration that has only a backend. This writes nothing to AWS. @returns Terraform's errors on one line, if it fails. */
-async function backendError(
-  environment: Environment,
-  variables: Readonly<NodeJS.ProcessEnv>,
-): Promise<string | undefined> {
+async function backendError({ environment, identity }: Target): Promise<string | undefined> {
   const directory = mkdtempSync(join(tmpdir(), 'strongroom-'));
   const name = `${environment.name}-preflight`;
   const s3 = {
@@ -60,10 +57,9 @@ async function backendError(
     allowed_account_ids: [environment.account],
     max_retries: 2,
   };
-  const ofAws = Object.entries(variables).filter(([variable]) => variable.startsWith('AWS_'));
   try {
     writeFileSync(join(directory, 'cdk.tf.json'), JSON.stringify({ terraform: { backend: { s3 } } }));
-    await new Terraform(Object.fromEntries(ofAws), directory).init({ name, directory });
+    await new Terraform(identity.variablesOf('AWS_'), directory).init({ name, directory });
     return undefined;
   } catch (error) {
     const log = join(directory, `${name}.log`);

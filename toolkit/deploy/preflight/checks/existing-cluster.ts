@@ -8,9 +8,9 @@ import { kubernetesVersions } from '../../../../config/versions';
 import { UserError } from '../../../../constructs/user-error';
 import { ciRoleArns, planGroup } from '../../../../stacks/ci';
 import { clusterName } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import { findCluster } from '../../../clients/kubectl';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 
 /** The first version of Kubernetes with validating admission policies. */
@@ -22,9 +22,10 @@ const fit: Check = {
   id: 'existing-cluster',
   why: 'Pod Security and the network policies are written for the version, the subnets and the Service addresses that the environment names.',
   concerns: inExistingCluster,
-  run: async ({ environment }) => {
+  run: async (context) => {
+    const { environment } = context;
     const { cluster, existing, region } = environment;
-    const found = await findCluster(ambient(environment));
+    const found = await findCluster(context);
     if (!found) return failure(`${region} has no cluster ${clusterName(environment)}`, 'correct existing.cluster.name');
     const { version = '', kubernetesNetworkConfig: services, resourcesVpcConfig: vpc } = found;
     const { vpcId, privateSubnets, intraSubnets = privateSubnets } = existing.network!;
@@ -63,11 +64,12 @@ const identity: Check = {
   id: 'cluster-identity',
   why: "Vault, its snapshot job and the load balancer controller get their IAM roles through the cluster's identity provider.",
   concerns: (environment) => inExistingCluster(environment) && needsIrsa(environment),
-  run: async ({ environment }) => {
-    const { identity, name } = await requireCluster(environment);
+  run: async (context) => {
+    const { environment } = context;
+    const { identity, name } = await requireCluster(context);
     const issuer = identity?.oidc?.issuer ?? '';
     const arn = `arn:aws:iam::${environment.account}:oidc-provider/${issuer.replace('https://', '')}`;
-    const provider = await new IAMClient(awsAccess(ambient(environment)))
+    const provider = await new IAMClient(awsAccess(context))
       .send(new GetOpenIDConnectProviderCommand({ OpenIDConnectProviderArn: arn }))
       .catch(unlessMissing(`the identity provider of ${name}`));
     if (provider?.ClientIDList?.includes('sts.amazonaws.com')) return ok(issuer);
@@ -93,8 +95,9 @@ const access: Check = {
   id: 'cluster-access',
   why: "Only the cluster's owner decides who may use it. Roles that apply must administer it, and roles that plan must be in a group.",
   concerns: inExistingCluster,
-  run: async ({ environment }) => {
-    const { accessConfig, name } = await requireCluster(environment);
+  run: async (context) => {
+    const { environment } = context;
+    const { accessConfig, name } = await requireCluster(context);
     const { apply, plan } = ciRoleArns(environment);
     const planners = plan.filter((arn) => !apply.includes(arn));
     if (accessConfig?.authenticationMode === 'CONFIG_MAP') {
@@ -107,7 +110,7 @@ const access: Check = {
         `in the ConfigMap aws-auth, map ${groups.join(', ')}`,
       );
     }
-    const eks = new EKSClient(awsAccess(ambient(environment)));
+    const eks = new EKSClient(awsAccess(context));
     const lacking = new Map<string, readonly string[]>();
     for (const principalArn of [...apply, ...planners]) {
       const role = { clusterName: name, principalArn };
@@ -144,8 +147,9 @@ const access: Check = {
 /** What AWS reports about an existing cluster. */
 export const existingCluster: readonly Check[] = [fit, identity, access];
 
-async function requireCluster(environment: Environment) {
-  const found = await findCluster(ambient(environment));
+async function requireCluster(target: Target) {
+  const { environment } = target;
+  const found = await findCluster(target);
   if (!found) throw new UserError(`The cluster ${clusterName(environment)} does not exist.`);
   return found;
 }

@@ -6,9 +6,9 @@ import { identityOf, named } from '../../../../constructs/terraform/identity';
 import { typesAt } from '../../../../constructs/vault/internal/kinds/lookup';
 import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { blocks } from '../../../../synth/terraform-json';
-import { ambient } from '../../../ambient';
 import { findCluster } from '../../../clients/kubectl';
-import { connect, reach } from '../../../clients/vault-connection';
+import { connectToVault, vaultClient } from '../../../clients/vault-connection';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 import { vault as unsealed } from '../../../operate/doctor/checks/vault';
 import { storedState } from '../../../terraform/state-store';
@@ -24,8 +24,9 @@ const version: Check = {
   id: 'existing-vault',
   why: 'An older Vault ignores arguments that it does not have, and only Vault Enterprise has namespaces.',
   concerns,
-  run: async ({ environment, stacks, variables }) => {
-    const { version, enterprise } = await reach(stacks, variables).vault.health();
+  run: async (context) => {
+    const { environment } = context;
+    const { version, enterprise } = await vaultClient(context).vault.health();
     if (environment.existing.vault?.namespace && enterprise === false) {
       return failure(`${version} is the community edition, which has no namespaces`, 'remove existing.vault.namespace');
     }
@@ -47,10 +48,11 @@ const names: Check = {
   why: 'An apply cannot create what exists under the same name.',
   concerns,
   persona,
-  run: async ({ environment, stacks, variables }) => {
-    const { vault } = await connect(stacks, variables);
+  run: async (context) => {
+    const { stacks } = context;
+    const { vault } = await connectToVault(context);
     const inside = stacks.filter((stack) => stack.uses('vault'));
-    const created = (await Promise.all(inside.map((stack) => toCreate(environment, stack)))).flat();
+    const created = (await Promise.all(inside.map((stack) => toCreate(context, stack)))).flat();
     const taken: string[] = [];
     for (const { kind, types, path } of shared) {
       const { data = {} } = await vault
@@ -73,8 +75,8 @@ const names: Check = {
 };
 
 /** Resources of a stack that neither its state nor an import has. */
-async function toCreate(environment: Environment, stack: SynthesizedStack) {
-  const { state } = await storedState(ambient(environment), stack.name);
+async function toCreate(target: Target, stack: SynthesizedStack) {
+  const { state } = await storedState(target, stack.name);
   const known = new Set([
     ...(state?.resources ?? []).map(({ type, name }) => `${type}.${name}`),
     ...blocks(stack.json['import']).map(({ to }) => String(to)),
@@ -92,11 +94,12 @@ const kubernetes: Check = {
   why: "Workloads log in at an auth method that Vault's owner has configured for their cluster.",
   concerns,
   persona,
-  run: async ({ environment, stacks, variables }) => {
+  run: async (context) => {
+    const { environment, stacks } = context;
     const mount = environment.existing.vault!.kubernetesAuth;
     const roles = stacks.flatMap((stack) => stack.resources('vault_kubernetes_auth_backend_role'));
     if (!roles.some(({ config }) => config['backend'] === mount)) return ok('no workload logs in');
-    const { vault } = await connect(stacks, variables);
+    const { vault } = await connectToVault(context);
     const fix =
       'set existing.vault.kubernetesAuth to the path of the Kubernetes auth method for this cluster, or ask the owner of Vault for one';
     const { data: methods } = await vault.expect('GET', 'sys/auth');
@@ -107,7 +110,7 @@ const kubernetes: Check = {
       .catch((error) => (error.status === 404 ? undefined : Promise.reject(error)));
     const host: string | undefined = config?.data.kubernetes_host;
     if (!host) return failure(`auth/${mount} is not configured`, fix);
-    const endpoint = hasCluster(environment) ? (await findCluster(ambient(environment)))?.endpoint : undefined;
+    const endpoint = hasCluster(environment) ? (await findCluster(context))?.endpoint : undefined;
     // A Vault inside the cluster has another address for it.
     const isOther =
       endpoint && /\.eks\.amazonaws\.com/.test(host) && !host.toLowerCase().startsWith(endpoint.toLowerCase());

@@ -1,17 +1,17 @@
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import { UserError } from '../../../../constructs/user-error';
 import { request } from '../../../clients/web';
-import type { Check, Context } from '../../../operate/doctor/check';
+import type { Identity } from '../../../identity';
+import type { Check } from '../../../operate/doctor/check';
 
-const tokenIn = (variables: Context['variables']): string | undefined =>
-  variables['GITHUB_TOKEN'] || variables['GH_TOKEN'];
+const tokenIn = ({ variables }: Identity): string | undefined => variables['GITHUB_TOKEN'] || variables['GH_TOKEN'];
 
 /** Reads a path of GitHub's API. @returns nothing if it does not exist, or is hidden from the caller. */
 export async function askGithub(
   path: string,
-  variables: Context['variables'],
+  identity: Identity,
 ): Promise<Readonly<Record<string, unknown>> | undefined> {
-  const token = tokenIn(variables);
+  const token = tokenIn(identity);
   const headers = token ? { authorization: `Bearer ${token}` } : {};
   const answer = await request(`https://api.github.com/${path}`, { headers }).catch(() =>
     Promise.reject(new UserError('GitHub cannot be reached from here.')),
@@ -24,13 +24,13 @@ export async function askGithub(
 export const github: Check = {
   id: 'github',
   why: 'The roles of CI trust one repository, by its number. The reviewers of its GitHub environment approve each apply.',
-  run: async ({ environment, variables }) => {
+  run: async ({ environment, identity }) => {
     const { issuers, logins } = environment;
     if (!logins.github) return ok('not configured');
     if (issuers.github !== 'https://token.actions.githubusercontent.com') return ok(`not checked: ${issuers.github}`);
     const { repositoryId, planWorkflow, applyEnvironment } = logins.github;
-    const token = tokenIn(variables);
-    const ask = (path: string) => askGithub(path, variables);
+    const token = tokenIn(identity);
+    const ask = (path: string) => askGithub(path, identity);
     const name = (await ask(`repositories/${repositoryId}`))?.['full_name'];
     if (typeof name !== 'string') {
       const fix = `correct logins.github.repositoryId${token ? '' : ', or set GITHUB_TOKEN if the repository is private'}`;

@@ -1,9 +1,8 @@
 import { EC2Client, paginateDescribeInstanceTypeOfferings } from '@aws-sdk/client-ec2';
 import { failure, ok } from '../../../../checks/compliance/finding';
-import type { Environment } from '../../../../config/environment';
 import { isGraviton } from '../../../../constructs/cluster/architecture';
-import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 
 /** Families for general use, from which a substitute of the same architecture is proposed. */
@@ -12,7 +11,8 @@ const families = ['t3', 'm6i', 'm7i', 'm5', 't4g', 'm6g', 'm7g', 'm8g'];
 export const instanceTypes: Check = {
   id: 'instance-types',
   why: 'EKS fails a node group with a type that one of its zones lacks, after it has created the control plane.',
-  run: async ({ environment }) => {
+  run: async (context) => {
+    const { environment } = context;
     const { cluster, network, vault } = environment;
     const zones = network.availabilityZones;
     const used = [
@@ -22,7 +22,7 @@ export const instanceTypes: Check = {
       { type: vault.instanceType, field: 'vault.instanceType' },
     ];
     const types = [...new Set(used.map(({ type }) => type))];
-    const offered = await offerings(environment, [...new Set([...types, ...types.flatMap(ofSameSize)])]);
+    const offered = await offerings(context, [...new Set([...types, ...types.flatMap(ofSameSize)])]);
     const empty = zones.filter((zone) => !offered.has(zone));
     if (empty.length > 0 && offered.size > 0) {
       return failure(
@@ -50,13 +50,10 @@ function ofSameSize(type: string): readonly string[] {
 }
 
 /** Returns those of the types that the account can start, by zone. Each account has its own letters for the zones. */
-async function offerings(
-  environment: Environment,
-  types: readonly string[],
-): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
+async function offerings(target: Target, types: readonly string[]): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const offered = new Map<string, Set<string>>();
   const pages = paginateDescribeInstanceTypeOfferings(
-    { client: new EC2Client(awsAccess(ambient(environment))) },
+    { client: new EC2Client(awsAccess(target)) },
     { LocationType: 'availability-zone', Filters: [{ Name: 'instance-type', Values: [...types] }] },
   );
   try {

@@ -4,18 +4,18 @@ import {
   ServiceQuotasClient,
 } from '@aws-sdk/client-service-quotas';
 import { type Finding, failure, ok, warning } from '../../../../checks/compliance/finding';
-import type { Environment } from '../../../../config/environment';
 import { vcpusOf } from '../../../../config/schema/instance-types';
 import type { SynthesizedElement } from '../../../../synth/synthesized-stack';
 import { blocks, texts } from '../../../../synth/terraform-json';
-import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 
 export const vcpus: Check = {
   id: 'vcpus',
   why: 'AWS starts no node beyond the quota of the account. New accounts have a low one.',
-  run: async ({ environment, stacks }) => {
+  run: async (context) => {
+    const { stacks } = context;
     const groups = stacks.flatMap((stack) => stack.resources('aws_eks_node_group'));
     const needed = sum(groups.map((group) => nodesOf(group) * sizeOf(group)));
     // An upgrade starts up to two nodes in each zone of a group before it stops any. Groups of Vault are upgraded one after another.
@@ -23,32 +23,26 @@ export const vcpus: Check = {
     const surge = (group: SynthesizedElement) => 2 * [group.config['subnet_ids']].flat().length * sizeOf(group);
     const ofVault = groups.filter(isForVault).map(surge);
     const upgrade = sum(groups.filter((group) => !isForVault(group)).map(surge)) + Math.max(0, ...ofVault);
-    return compare(environment, 'L-1216C47A', 'vCPUs', needed, upgrade);
+    return compare(context, 'L-1216C47A', 'vCPUs', needed, upgrade);
   },
 };
 
 export const addresses: Check = {
   id: 'addresses',
   why: 'Each NAT gateway has an elastic IP address.',
-  run: async ({ environment, stacks }) =>
+  run: async (context) =>
     compare(
-      environment,
+      context,
       'L-0263D0A3',
       'elastic IP addresses',
-      sum(stacks.map((stack) => stack.resources('aws_eip').length)),
+      sum(context.stacks.map((stack) => stack.resources('aws_eip').length)),
     ),
 };
 
 /** @param more Needed in addition, for a while. */
-async function compare(
-  environment: Environment,
-  quota: string,
-  unit: string,
-  needed: number,
-  more = 0,
-): Promise<Finding> {
-  const { region } = environment;
-  const client = new ServiceQuotasClient(awsAccess(ambient(environment)));
+async function compare(target: Target, quota: string, unit: string, needed: number, more = 0): Promise<Finding> {
+  const { region } = target.environment;
+  const client = new ServiceQuotasClient(awsAccess(target));
   const about = { ServiceCode: 'ec2', QuotaCode: quota };
   const answer = await client
     .send(new GetServiceQuotaCommand(about))

@@ -3,15 +3,15 @@ import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import { boundaryOf } from '../../../../stacks/boundaries';
 import { nameOf } from '../../../../stacks/names';
 import { texts } from '../../../../synth/terraform-json';
-import { ambient } from '../../../ambient';
 import { awsAccess } from '../../../clients/aws';
 import type { Check } from '../../../operate/doctor/check';
 
 export const reservedRoles: Check = {
   id: 'reserved-roles',
   why: "CI can pass, change and delete roles that begin with the environment's name. Vault can assume those that begin with a tenant's.",
-  run: async ({ environment, stacks }) => {
-    const client = new IAMClient(awsAccess(ambient(environment)));
+  run: async (context) => {
+    const { environment, stacks } = context;
+    const client = new IAMClient(awsAccess(context));
     const arns: string[] = [];
     for await (const { Roles = [] } of paginateListRoles({ client }, {}))
       arns.push(...Roles.map(({ Arn = '' }) => Arn));

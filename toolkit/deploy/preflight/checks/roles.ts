@@ -5,8 +5,9 @@ import { NamedRoles, renameRoles, takenText } from '../../bootstrap/named-roles'
 export const roles: Check = {
   id: 'iam-roles',
   why: 'AWS refuses policies that name a missing role. Vault refuses logins with one, and cannot issue its credentials.',
-  run: async ({ environment, stacks }) => {
-    const named = new NamedRoles(environment);
+  run: async (context) => {
+    const { environment, stacks } = context;
+    const named = new NamedRoles(context);
     const taken = await named.taken(stacks);
     if (taken.length > 0) return failure(taken.map(takenText).join('; '), renameRoles);
     const created = (await named.missing()).map(({ arn }) => arn);

@@ -1,25 +1,25 @@
 import { DescribeRouteTablesCommand, EC2Client } from '@aws-sdk/client-ec2';
 import { type Finding, ok, warning } from '../../../../checks/compliance/finding';
-import type { Environment } from '../../../../config/environment';
 import { isWithin } from '../../../../constructs/network/cidr';
 import { nameOf } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 import { leadsToInternetGateway, VpcReader } from '../existing/vpc-reader';
 
 export const routes: Check = {
   id: 'routes',
   why: "The API server and Vault's load balancer are in the intra subnets. Without a route, their answers do not reach other networks.",
-  run: async ({ environment }) => {
+  run: async (context) => {
+    const { environment } = context;
     const { cidr, clientCidrs, routes } = environment.network;
     const beyond = (ranges: readonly string[]) =>
       clientCidrs.filter((block) => !ranges.some((range) => isWithin(block, range)));
     if (clientCidrs.length === 0) return ok('no other networks');
-    if (environment.existing.network) return inExistingVpc(environment);
+    if (environment.existing.network) return inExistingVpc(context);
     const declared = [cidr, ...Object.keys(routes)];
     const table = `${nameOf(environment)}-intra`;
-    const missing = beyond(declared).length > 0 ? beyond([...declared, ...(await rangesOf(environment, table))]) : [];
+    const missing = beyond(declared).length > 0 ? beyond([...declared, ...(await rangesOf(context, table))]) : [];
     if (missing.length === 0) return ok(clientCidrs.join(', '));
     return warning(
       `${table} has no route to ${missing.join(', ')}`,
@@ -28,9 +28,9 @@ export const routes: Check = {
   },
 };
 
-async function inExistingVpc(environment: Environment): Promise<Finding> {
-  const { clientCidrs } = environment.network;
-  const reader = new VpcReader(environment);
+async function inExistingVpc(target: Target): Promise<Finding> {
+  const { clientCidrs } = target.environment.network;
+  const reader = new VpcReader(target);
   const { privateSubnets, intraSubnets = privateSubnets } = reader.declared;
   const routesOf = await reader.routes();
   const problems = Object.values(intraSubnets).flatMap(({ id }) => {
@@ -45,8 +45,8 @@ async function inExistingVpc(environment: Environment): Promise<Finding> {
 }
 
 /** Ranges that a route table leads to, if it exists. Someone else can have added routes. */
-async function rangesOf(environment: Environment, table: string): Promise<readonly string[]> {
-  const { RouteTables = [] } = await new EC2Client(awsAccess(ambient(environment)))
+async function rangesOf(target: Target, table: string): Promise<readonly string[]> {
+  const { RouteTables = [] } = await new EC2Client(awsAccess(target))
     .send(new DescribeRouteTablesCommand({ Filters: [{ Name: 'tag:Name', Values: [table] }] }))
     .catch((error: Error) => {
       throw awsRefusal(`Cannot read the route table ${table}`, error);

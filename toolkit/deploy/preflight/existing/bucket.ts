@@ -5,14 +5,14 @@ import {
   GetBucketVersioningCommand,
   GetPublicAccessBlockCommand,
   type LifecycleRule,
-  S3Client,
 } from '@aws-sdk/client-s3';
 import { type Finding, failure, warning } from '../../../../checks/compliance/finding';
 import type { Environment } from '../../../../config/environment';
 import { ciRoleNames } from '../../../../stacks/ci';
 import { stateBucket, stateFolder, stateKey, stateKeyArn } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
-import { awsAccess, awsRefusal } from '../../../clients/aws';
+import { awsRefusal } from '../../../clients/aws';
+import { bucketClient } from '../../../clients/bucket';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 import { keyProblems } from './keys';
 import { summary } from './problems';
@@ -22,21 +22,21 @@ export const bucket: Check = {
   id: 'existing-bucket',
   why: 'Without its states Terraform would create everything again. Strongroom does not change the settings of this bucket.',
   concerns: ({ existing }) => existing.stateBucket !== undefined,
-  run: ({ environment }) => checkBucket(environment),
+  run: checkBucket,
 };
 
 /** Checks that the existing bucket of an environment can keep its states. */
-export async function checkBucket(environment: Environment): Promise<Finding> {
+export async function checkBucket(target: Target): Promise<Finding> {
+  const { environment } = target;
   const { account, existing, region } = environment;
   const Bucket = stateBucket(environment);
-  const s3 = new S3Client({ ...awsAccess(ambient(environment)), followRegionRedirects: true });
-  const about = { Bucket, ExpectedBucketOwner: account };
+  const s3 = bucketClient(target, { followRegionRedirects: true });
   // S3 reports a missing setting as an error.
   const absent = (error: Error) => {
     if (error.name.startsWith('NoSuch')) return undefined;
     throw awsRefusal(`Cannot read the bucket ${Bucket} in account ${account}`, error);
   };
-  const location = await s3.send(new GetBucketLocationCommand(about)).catch(absent);
+  const location = await s3.send(new GetBucketLocationCommand({ Bucket })).catch(absent);
   if (!location) return failure(`the bucket ${Bucket} does not exist`, 'correct existing.stateBucket.name');
   const actual = (location.LocationConstraint || 'us-east-1').replace(/^EU$/, 'eu-west-1');
   if (actual !== region) {
@@ -50,11 +50,11 @@ export async function checkBucket(environment: Environment): Promise<Finding> {
   const context = { 'kms:viaservice': `s3.${region}.amazonaws.com` };
   const user = { roleArn: applyRole(environment), actions: ['kms:Decrypt', 'kms:GenerateDataKey'], context };
   const [versioning, block, policy, lifecycle, ofKey] = await Promise.all([
-    s3.send(new GetBucketVersioningCommand(about)).catch(absent),
-    s3.send(new GetPublicAccessBlockCommand(about)).catch(absent),
-    s3.send(new GetBucketPolicyCommand(about)).catch(absent),
-    s3.send(new GetBucketLifecycleConfigurationCommand(about)).catch(absent),
-    keyArn ? keyProblems(keyArn, 'correct existing.stateBucket.keyArn', user) : [],
+    s3.send(new GetBucketVersioningCommand({ Bucket })).catch(absent),
+    s3.send(new GetPublicAccessBlockCommand({ Bucket })).catch(absent),
+    s3.send(new GetBucketPolicyCommand({ Bucket })).catch(absent),
+    s3.send(new GetBucketLifecycleConfigurationCommand({ Bucket })).catch(absent),
+    keyArn ? keyProblems(target, keyArn, 'correct existing.stateBucket.keyArn', user) : [],
   ]);
   const folder = `${stateFolder(environment)}/`;
   const problems = [...ofKey, ...policyProblems(environment, statementsOf(policy?.Policy))];

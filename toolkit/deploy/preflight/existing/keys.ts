@@ -2,8 +2,8 @@ import { DescribeKeyCommand, GetKeyPolicyCommand, KMSClient } from '@aws-sdk/cli
 import { type Finding, failure, warning } from '../../../../checks/compliance/finding';
 import { sealPermissions } from '../../../../constructs/seal/seal-permissions';
 import { nameOf, unsealKeyId } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
+import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 import { summary } from './problems';
 import { applies, type Request, statementsOf } from './resource-policy';
@@ -12,18 +12,21 @@ export const sealKey: Check = {
   id: 'existing-seal-key',
   why: 'Vault unseals only with an enabled symmetric key that its role can use. No snapshot can be restored without the key.',
   concerns: ({ existing }) => existing.sealKey !== undefined,
-  run: async ({ environment }) => {
+  run: async (context) => {
+    const { environment } = context;
     const { account, region, seal } = environment;
     const arn = unsealKeyId(environment, region);
     const user = {
       roleArn: `arn:aws:iam::${account}:role/${nameOf(environment)}-vault`,
       actions: sealPermissions(arn).Action,
     };
-    const problems = await keyProblems(arn, 'correct existing.sealKey', user);
+    const problems = await keyProblems(context, arn, 'correct existing.sealKey', user);
     if (seal.recoveryRegion && !problems.some(({ verdict }) => verdict === 'failure')) {
       const replicate = `aws kms replicate-key --key-id ${arn} --replica-region ${seal.recoveryRegion} --region ${region}`;
       // The environment that recovers this one checks the policy for its own role.
-      problems.push(...(await keyProblems(unsealKeyId(environment, seal.recoveryRegion), askOwner(replicate))));
+      problems.push(
+        ...(await keyProblems(context, unsealKeyId(environment, seal.recoveryRegion), askOwner(replicate))),
+      );
     }
     return summary(problems, `${arn}${seal.recoveryRegion ? `, with a replica in ${seal.recoveryRegion}` : ''}`);
   },
@@ -36,9 +39,14 @@ interface KeyUser extends Pick<Request, 'roleArn' | 'context'> {
 }
 
 /** Why a key cannot encrypt, or cannot do so for a role. @param ifMissing What to do if there is no such key. */
-export async function keyProblems(KeyId: string, ifMissing: string, user?: KeyUser): Promise<Finding[]> {
+export async function keyProblems(
+  target: Target,
+  KeyId: string,
+  ifMissing: string,
+  user?: KeyUser,
+): Promise<Finding[]> {
   const region = KeyId.split(':')[3]!;
-  const kms = new KMSClient(awsAccess(ambient({ region })));
+  const kms = new KMSClient(awsAccess(target, region));
   const answer = await kms.send(new DescribeKeyCommand({ KeyId })).catch((error: Error) => {
     if (error.name !== 'NotFoundException') throw awsRefusal(`Cannot read the key ${KeyId}`, error);
   });
@@ -50,9 +58,9 @@ export async function keyProblems(KeyId: string, ifMissing: string, user?: KeyUs
 
   const problems: Finding[] = [];
   if (key.KeyState !== 'Enabled') {
-    const target = `--key-id ${KeyId} --region ${region}`;
-    const cancel = key.KeyState === 'PendingDeletion' ? `aws kms cancel-key-deletion ${target}, then ` : '';
-    problems.push(failure(`${KeyId} is ${key.KeyState}`, askOwner(`${cancel}aws kms enable-key ${target}`)));
+    const flags = `--key-id ${KeyId} --region ${region}`;
+    const cancel = key.KeyState === 'PendingDeletion' ? `aws kms cancel-key-deletion ${flags}, then ` : '';
+    problems.push(failure(`${KeyId} is ${key.KeyState}`, askOwner(`${cancel}aws kms enable-key ${flags}`)));
   }
   if (key.ValidTo) {
     const date = key.ValidTo.toISOString().slice(0, 10);

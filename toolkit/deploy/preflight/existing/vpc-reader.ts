@@ -12,18 +12,18 @@ import {
   type VpcEndpoint,
 } from '@aws-sdk/client-ec2';
 import type { Environment } from '../../../../config/environment';
-import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
+import type { Target } from '../../../context';
 
-/** Reads the existing VPC of an environment. If there is no such VPC, all lists are empty. */
+/** Reads the existing VPC of an target.environment. If there is no such VPC, all lists are empty. */
 export class VpcReader {
   readonly declared: NonNullable<Environment['existing']['network']>;
   private readonly client: EC2Client;
   private readonly inVpc: { Filters: { Name: string; Values: string[] }[] };
 
-  constructor(environment: Environment) {
-    this.declared = environment.existing.network!;
-    this.client = new EC2Client(awsAccess(ambient(environment)));
+  constructor(target: Target) {
+    this.declared = target.environment.existing.network!;
+    this.client = new EC2Client(awsAccess(target));
     this.inVpc = { Filters: [{ Name: 'vpc-id', Values: [this.declared.vpcId] }] };
   }
 

@@ -19,8 +19,9 @@ export const vpc: Check = {
   id: 'existing-vpc',
   why: 'Nodes join the cluster only with DNS, free addresses and a way to AWS. Network policies rely on the declared ranges.',
   concerns: ({ existing }) => existing.network !== undefined,
-  run: async ({ environment, stacks }) => {
-    const reader = new VpcReader(environment);
+  run: async (context) => {
+    const { environment, stacks } = context;
+    const reader = new VpcReader(context);
     const { vpcId, cidr, secondaryCidrs } = reader.declared;
     const found = await reader.vpc();
     if (!found) return failure(`${environment.region} has no VPC ${vpcId}`, 'correct existing.network.vpcId');

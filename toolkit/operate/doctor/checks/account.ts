@@ -1,16 +1,17 @@
-import { GetBucketVersioningCommand, GetObjectCommand, paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
+import { GetBucketVersioningCommand, GetObjectCommand, paginateListObjectsV2 } from '@aws-sdk/client-s3';
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import { stateBucket, stateFolder } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
-import { awsAccess, awsRefusal, callerIdentity } from '../../../clients/aws';
+import { awsRefusal, callerIdentity } from '../../../clients/aws';
+import { bucketClient } from '../../../clients/bucket';
 import { counted } from '../../../text';
 import type { Check } from '../check';
 
 export const account: Check = {
   id: 'account',
   why: 'All commands read and change the account that you are logged in to.',
-  run: async ({ environment, variables }) => {
-    const { account, arn } = await callerIdentity(ambient(environment));
+  run: async (context) => {
+    const { environment, identity } = context;
+    const { account, arn } = await callerIdentity(context);
     const { region } = environment;
     if (account !== environment.account) {
       return failure(
@@ -18,7 +19,7 @@ export const account: Check = {
         `log in to account ${environment.account}`,
       );
     }
-    const configured = variables['AWS_REGION'] || variables['AWS_DEFAULT_REGION'];
+    const configured = identity.variables['AWS_REGION'] || identity.variables['AWS_DEFAULT_REGION'];
     if (configured && configured !== region) {
       return warning(
         `AWS_REGION is ${configured}, but the environment is in ${region}`,
@@ -32,12 +33,13 @@ export const account: Check = {
 export const state: Check = {
   id: 'state',
   why: 'Without its states Terraform would create everything again. A locked state cannot be changed.',
-  run: async ({ environment }) => {
+  run: async (context) => {
+    const { environment } = context;
     const { name } = environment;
     const Bucket = stateBucket(environment);
     const bootstrap = `run: npx strongroom ${environment.existing.stateBucket ? 'preflight' : 'bootstrap'} ${name}`;
     const Prefix = `${stateFolder(environment)}/`;
-    const client = new S3Client(awsAccess(ambient(environment)));
+    const client = bucketClient(context);
     try {
       const { Status } = await client.send(new GetBucketVersioningCommand({ Bucket }));
       if (Status !== 'Enabled') {

@@ -1,9 +1,9 @@
-import { paginateListObjectsV2, S3Client } from '@aws-sdk/client-s3';
+import { paginateListObjectsV2 } from '@aws-sdk/client-s3';
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
-import type { Environment } from '../../../../config/environment';
 import { auditBucket } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
-import { awsAccess, awsRefusal } from '../../../clients/aws';
+import { awsRefusal } from '../../../clients/aws';
+import { bucketClient } from '../../../clients/bucket';
+import type { Target } from '../../../context';
 import type { Check } from '../check';
 
 const DAY = 24 * 3_600_000;
@@ -11,9 +11,10 @@ const DAY = 24 * 3_600_000;
 export const auditLogs: Check = {
   id: 'audit-logs',
   why: 'An attacker on a Vault node can delete audit logs that are not in their locked bucket yet.',
-  run: async ({ environment, now }) => {
+  run: async (context) => {
+    const { now } = context;
     // The newest log is in yesterday's folder until some minutes after midnight.
-    const uploads = [...(await uploadsOf(environment, now)), ...(await uploadsOf(environment, new Date(+now - DAY)))];
+    const uploads = [...(await uploadsOf(context, now)), ...(await uploadsOf(context, new Date(+now - DAY)))];
     const fix =
       'see the log of the leader: kubectl -n vault logs -l vault-active=true -c audit-upload, and -c audit-rotation';
     if (uploads.length === 0)
@@ -27,12 +28,13 @@ export const auditLogs: Check = {
 };
 
 /** Times of the uploads of a day (UTC), in milliseconds. */
-async function uploadsOf(environment: Environment, day: Date): Promise<readonly number[]> {
+async function uploadsOf(target: Target, day: Date): Promise<readonly number[]> {
+  const { environment } = target;
   const Bucket = auditBucket(environment);
   const Prefix = `${environment.name}/${day.toISOString().slice(0, 10).replaceAll('-', '')}/`;
   const found: number[] = [];
   try {
-    const client = new S3Client(awsAccess(ambient(environment)));
+    const client = bucketClient(target);
     for await (const { Contents = [] } of paginateListObjectsV2({ client }, { Bucket, Prefix })) {
       found.push(...Contents.map(({ LastModified }) => Number(LastModified)));
     }

@@ -1,17 +1,19 @@
 import { isIP } from 'node:net';
-import { connect, type PeerCertificate } from 'node:tls';
+import { type ConnectionOptions, connect, type PeerCertificate } from 'node:tls';
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import { UserError } from '../../../../constructs/user-error';
-import { locate } from '../../../clients/vault-connection';
+import { vaultClient } from '../../../clients/vault-connection';
+import { vaultTls } from '../../../clients/vault-tls';
 import { type Check, dateOf, daysUntil } from '../check';
 
 export const certificate: Check = {
   id: 'certificate',
   why: 'When the certificate of the listener expires, no client and no other node can connect to Vault.',
-  run: async ({ stacks, variables, now }) => {
-    const { address, ca } = locate(stacks, variables);
+  run: async (context) => {
+    const { now } = context;
+    const { address } = vaultClient(context);
     if (!address.startsWith('https:')) throw new UserError(`${address} does not use TLS.`);
-    const { certificate, error } = await readCertificate(new URL(address), ca);
+    const { certificate, error } = await readCertificate(new URL(address), vaultTls(context.identity));
     const [from, until] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
     const fix =
       'see kubectl -n vault describe certificate vault-server, and the log of the container certificate-reloader';
@@ -31,13 +33,13 @@ interface ReceivedCertificate {
   readonly error?: string;
 }
 
-function readCertificate({ hostname, port }: URL, ca?: string): Promise<ReceivedCertificate> {
+function readCertificate({ hostname, port }: URL, tls: ConnectionOptions): Promise<ReceivedCertificate> {
   const host = hostname.replace(/^\[|\]$/g, '');
-  const options = { host, port: Number(port || 443), rejectUnauthorized: false, timeout: 5000, ...(ca && { ca }) };
+  const options = { host, port: Number(port || 443), rejectUnauthorized: false, timeout: 5000 };
   // The server name cannot be an IP address.
   const servername = isIP(host) ? {} : { servername: host };
   return new Promise((resolve, reject) => {
-    const socket = connect({ ...options, ...servername }, () => {
+    const socket = connect({ ...servername, ...tls, ...options }, () => {
       const certificate = socket.getPeerCertificate();
       socket.destroy();
       resolve({ certificate, ...(!socket.authorized && { error: String(socket.authorizationError) }) });

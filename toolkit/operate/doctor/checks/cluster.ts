@@ -3,7 +3,6 @@ import { failure, ok, warning } from '../../../../checks/compliance/finding';
 import { upgradeNoticeDays } from '../../../../config/versions';
 import { imageOf, versionsOf } from '../../../../config/versions-of';
 import { nameOf, platform } from '../../../../stacks/names';
-import { ambient } from '../../../ambient';
 import { awsAccess, awsRefusal } from '../../../clients/aws';
 import { findCluster, type KubernetesObject, kubectlOf, trueCondition } from '../../../clients/kubectl';
 import { chartsOf } from '../../../review/list';
@@ -14,10 +13,11 @@ import { type Check, daysUntil } from '../check';
 export const cluster: Check = {
   id: 'cluster',
   why: 'Vault runs in it. When support of its Kubernetes version ends, AWS upgrades it at a time that you cannot choose.',
-  run: async ({ environment, now }) => {
+  run: async (context) => {
+    const { environment, now } = context;
     const { cluster: given } = environment.existing;
     const deploy = given ? `ask the owner of ${given.name}` : `deploy the stack ${environment.name}-cluster`;
-    const found = await findCluster(ambient(environment));
+    const found = await findCluster(context);
     if (!found) return failure('the cluster does not exist', deploy);
     const { status, version } = found;
     const { kubernetesVersion } = environment.cluster;
@@ -41,8 +41,9 @@ export const cluster: Check = {
 export const addOns: Check = {
   id: 'add-ons',
   why: 'An add-on that differs from the program was changed by hand, or has not been deployed yet.',
-  run: async ({ environment }) => {
-    const eks = new EKSClient(awsAccess(ambient(environment)));
+  run: async (context) => {
+    const { environment } = context;
+    const eks = new EKSClient(awsAccess(context));
     const clusterName = nameOf(environment);
     const expected = Object.entries(versionsOf(environment).kubernetes.addOns);
     const [unhealthy, different]: [string[], string[]] = [[], []];
@@ -69,10 +70,10 @@ interface NodeList {
 export const nodes: Check = {
   id: 'nodes',
   why: 'Vault survives the failure of a zone only if each zone has enough nodes.',
-  run: async ({ environment }) => {
-    const { existing, network, vault } = environment;
+  run: async (context) => {
+    const { existing, network, vault } = context.environment;
     const selector = existing.cluster?.dedicatedNodes === false ? [] : ['-l', 'dedicated=vault'];
-    const kubectl = await kubectlOf(ambient(environment));
+    const kubectl = await kubectlOf(context);
     const { items } = await kubectl.get<NodeList>('nodes', ...selector);
     const ready = items.filter((node) => !node.spec.unschedulable && trueCondition(node, 'Ready'));
     const counts = network.availabilityZones.map((zone) => {
@@ -107,8 +108,9 @@ interface VolumeList {
 export const volumes: Check = {
   id: 'volumes',
   why: 'A volume stays when its claim is deleted. AWS bills it, and it contains old data of Vault.',
-  run: async ({ environment }) => {
-    const kubectl = await kubectlOf(ambient(environment));
+  run: async (context) => {
+    const { environment } = context;
+    const kubectl = await kubectlOf(context);
     const all = await kubectl.get<VolumeList>('persistentvolumes');
     const items = all.items.filter(
       ({ spec }) => !environment.existing.cluster || spec.storageClassName === platform.storageClass,
@@ -135,8 +137,9 @@ interface WorkloadList {
 export const releases: Check = {
   id: 'releases',
   why: 'A chart or image that differs from the program was changed by hand, or has not been deployed yet.',
-  run: async ({ environment, stacks }) => {
-    const kubectl = await kubectlOf(ambient(environment));
+  run: async (context) => {
+    const { environment, stacks } = context;
+    const kubectl = await kubectlOf(context);
     const workloads = await kubectl.get<WorkloadList>('deployments,statefulsets,services', '--all-namespaces');
     // Charts label the object, its pods, or both.
     const labels = workloads.items.flatMap(({ metadata, spec }) =>

@@ -7,7 +7,7 @@ import { synthesize } from '../../../../synth/synthesize';
 import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { blocks } from '../../../../synth/terraform-json';
 import { VaultRefusal } from '../../../clients/vault';
-import { connect } from '../../../clients/vault-connection';
+import { connectToVault } from '../../../clients/vault-connection';
 import type { Check } from '../check';
 
 /** The checks of the daily job. */
@@ -19,8 +19,9 @@ export function asCaller({ id, why, run }: ComplianceCheck): Check {
     id,
     why,
     persona: 'auditor',
-    run: async ({ environment, stacks, variables, now }) => {
-      const { vault } = await connect(stacks, variables);
+    run: async (context) => {
+      const { environment, stacks, now } = context;
+      const { vault } = await connectToVault(context);
       const read = (path: string) =>
         vault.expect('GET', path).catch(async (error) => {
           // A standby does not forward the request for the server's configuration.

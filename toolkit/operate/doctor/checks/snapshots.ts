@@ -1,9 +1,8 @@
 import { type Finding, failure, ok, warning } from '../../../../checks/compliance/finding';
 import type { Environment } from '../../../../config/environment';
 import { longestInterval } from '../../../../constructs/cron';
-import { ambient } from '../../../ambient';
 import { SnapshotStore } from '../../snapshot/store';
-import type { Check, Context } from '../check';
+import type { Check, CheckContext } from '../check';
 
 export const snapshotAge: Check = {
   id: 'snapshot',
@@ -24,7 +23,7 @@ export const snapshotCopyAge: Check = {
     const { environment } = context;
     const { recoveryRegion } = environment.seal;
     if (!recoveryRegion) return ok('not configured');
-    const { bucket } = SnapshotStore.of(ambient(environment));
+    const { bucket } = SnapshotStore.of(context);
     return ageIn(
       context,
       { ...environment, region: recoveryRegion },
@@ -35,8 +34,8 @@ export const snapshotCopyAge: Check = {
 };
 
 /** @param reader Environment in the region of the snapshots. */
-async function ageIn({ environment, now }: Context, reader: Environment, fix: string): Promise<Finding> {
-  const [newest] = await SnapshotStore.of(ambient(reader), environment).list();
+async function ageIn({ environment, identity, now }: CheckContext, reader: Environment, fix: string): Promise<Finding> {
+  const [newest] = await SnapshotStore.of({ environment: reader, identity }, environment).list();
   if (!newest) return failure('there is no snapshot', fix);
   const { schedule } = environment.snapshots;
   const hours = (now.getTime() - newest.takenAt.getTime()) / 3_600_000;

@@ -1,5 +1,5 @@
 import { failure, ok, warning } from '../../../../checks/compliance/finding';
-import { connect } from '../../../clients/vault-connection';
+import { connectToVault } from '../../../clients/vault-connection';
 import { counted } from '../../../text';
 import { lookUpAccessor, type Token } from '../../root/root-token';
 import type { Check } from '../check';
@@ -11,8 +11,8 @@ export const tokens: Check = {
   id: 'tokens',
   why: 'Anyone who finds a token that never expires can use it. A root token has all permissions.',
   persona: 'security',
-  run: async ({ stacks, variables }) => {
-    const { vault } = await connect(stacks, variables);
+  run: async (context) => {
+    const { vault } = await connectToVault(context);
     const { data } = await vault.expect('GET', 'auth/token/accessors?list=true');
     const accessors: readonly string[] = data.keys;
     const found: Token[] = [];
@@ -48,8 +48,8 @@ export const leases: Check = {
   id: 'leases',
   why: 'Credentials that Vault cannot revoke remain valid. Too many leases make a failover slow.',
   persona: 'operator',
-  run: async ({ stacks, variables }) => {
-    const { vault } = await connect(stacks, variables);
+  run: async (context) => {
+    const { vault } = await connectToVault(context);
     const { data } = await vault.expect('GET', 'sys/leases/count?type=irrevocable');
     const irrevocable = counted(data.lease_count, 'irrevocable lease');
     if (data.lease_count > 0) {

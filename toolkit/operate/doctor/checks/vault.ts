@@ -3,7 +3,7 @@ import { compareVersions } from '../../../../config/compare-versions';
 import { versionsOf } from '../../../../config/versions-of';
 import { UserError } from '../../../../constructs/user-error';
 import { readAutopilot } from '../../../clients/autopilot';
-import { connect, reach } from '../../../clients/vault-connection';
+import { connectToVault, vaultClient } from '../../../clients/vault-connection';
 import { counted } from '../../../text';
 import { restoreRelease } from '../../release-drift';
 import type { Check } from '../check';
@@ -11,8 +11,9 @@ import type { Check } from '../check';
 export const vault: Check = {
   id: 'vault',
   why: 'No client can read a secret while Vault is sealed or cannot be reached.',
-  run: async ({ environment, stacks, variables }) => {
-    const { address, vault } = reach(stacks, variables);
+  run: async (context) => {
+    const { environment } = context;
+    const { address, vault } = vaultClient(context);
     const health = await vault.health().catch((error: NodeJS.ErrnoException) => error);
     if (health instanceof Error) {
       return failure(
@@ -34,9 +35,10 @@ export const vault: Check = {
 export const vaultVersion: Check = {
   id: 'vault-version',
   why: 'A version that the program does not name was set by hand, or has not been deployed yet.',
-  run: async ({ environment, stacks, variables }) => {
+  run: async (context) => {
+    const { environment } = context;
     const { name } = environment;
-    const { version } = await reach(stacks, variables)
+    const { version } = await vaultClient(context)
       .vault.health()
       .catch(() => {
         throw new UserError('Vault does not answer.');
@@ -57,9 +59,9 @@ export const raft: Check = {
   id: 'raft',
   why: 'If too few voters remain, Vault stops.',
   persona: 'operator',
-  run: async ({ environment, stacks, variables }) => {
-    const { nodes } = environment.vault;
-    const { vault } = await connect(stacks, variables);
+  run: async (context) => {
+    const { nodes } = context.environment.vault;
+    const { vault } = await connectToVault(context);
     const { leader, servers, failureTolerance } = await readAutopilot(vault);
     const voters = servers.filter(({ voter }) => voter).length;
     const unhealthy = servers.flatMap(({ healthy, name }) => (healthy ? [] : name)).join(', ');

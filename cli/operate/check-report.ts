@@ -1,7 +1,7 @@
-import type { Finding } from '../../../checks/compliance/finding';
-import { colour } from '../../../cli/terminal/colour';
-import { counted, paragraph } from '../../text';
-import type { Result } from './check';
+import type { Finding } from '../../checks/compliance/finding';
+import type { CheckReport, Result } from '../../toolkit/operate/doctor/check';
+import { counted, paragraph } from '../../toolkit/text';
+import { colour } from '../terminal/colour';
 
 const paint: Readonly<Record<Finding['verdict'], (text: string) => string>> = {
   failure: colour.red,
@@ -9,6 +9,22 @@ const paint: Readonly<Record<Finding['verdict'], (text: string) => string>> = {
   unknown: colour.magenta,
   ok: colour.green,
 };
+
+export interface ReportOptions {
+  readonly json?: boolean;
+  readonly strict?: boolean;
+}
+
+/** Prints findings, and sets the exit code. */
+export function printReport({ results }: CheckReport, { json, strict }: ReportOptions): void {
+  process.exitCode = exitCode(results, strict);
+  console.log(json ? JSON.stringify(results, null, 2) : reportLines(results).join('\n'));
+}
+
+/** An unknown verdict counts as a failure. @param strict Warnings count as failures too. */
+export function exitCode(results: readonly Pick<Result, 'verdict'>[], strict = false): 0 | 1 {
+  return results.some(({ verdict }) => (verdict === 'warning' ? strict : verdict !== 'ok')) ? 1 : 0;
+}
 
 /** Returns the findings in their order, then the reasons why other checks could not be done, each reason once. */
 export function reportLines(results: readonly Result[]): readonly string[] {
