@@ -32,8 +32,8 @@ export function policyJson(...statements: readonly object[]): string {
   return JSON.stringify({ Version: '2012-10-17', Statement: statements });
 }
 
-/** Whether a text matches a pattern. As in IAM, `*` matches any text. */
+/** Whether a text matches a pattern. As in IAM, `*` matches any text, and `?` one character. */
 export function matches(pattern: string, text: string): boolean {
-  const literals = pattern.split('*').map((literal) => literal.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
-  return new RegExp(`^${literals.join('.*')}$`).test(text);
+  const escaped = pattern.replace(/[.+^${}()|[\]\\]/g, '\\$&');
+  return new RegExp(`^${escaped.replaceAll('?', '.').replace(/\*+/g, '.*')}$`, 'su').test(text);
 }

@@ -1,6 +1,7 @@
 import { TerraformResource, Token } from 'cdktf';
 import type { IConstruct } from 'constructs';
 import type { Environment } from '../../config/environment';
+import { listsAction } from '../../constructs/aws/internal/actions';
 import { matches, type PolicyStatement } from '../../constructs/aws/policy';
 import { changeInfrastructure, type Place } from '../../constructs/ci/apply-permissions';
 import { placeOf } from '../place';
@@ -59,9 +60,7 @@ export function* beyondCi(
     if (provider !== 'aws' || (resource.provider && Reflect.get(resource.provider, 'assumeRoleInput'))) continue;
     const type = [service, ...thing].join('_');
     const action = actions.find(([types]) => types.test(type))?.[1] ?? `${service}:Create${thing.join('')}`;
-    const allowed = statements
-      .filter(({ Action }) => [Action].flat().some((pattern) => matches(pattern.toLowerCase(), action.toLowerCase())))
-      .flatMap(({ Resource }) => Resource);
+    const allowed = statements.filter(({ Action }) => listsAction(Action, action)).flatMap(({ Resource }) => Resource);
     // The name of a type does not always tell its action, so any added action of its service counts.
     const isAdded = added.some(({ Action }) =>
       [Action].flat().some((one) => one.startsWith(`${action.split(':')[0]}:`)),

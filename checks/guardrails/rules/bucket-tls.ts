@@ -1,7 +1,7 @@
-import { leaves } from '../../../synth/terraform-json';
+import { blocks } from '../../../synth/terraform-json';
 import type { Guardrail } from '../guardrail';
 import { bucketsWithout } from './bucket-companions';
-import { type Statement, statements } from './policy-statements';
+import { coversService, type Statement, statements } from './policy-statements';
 
 export const bucketTls: Guardrail = {
   id: 'SR-S3-04',
@@ -16,9 +16,13 @@ export const bucketTls: Guardrail = {
     ),
 };
 
-function deniesPlainHttp({ allows, actions, principals, conditions }: Statement): boolean {
-  const plain = leaves(conditions).some(
-    ({ name, value }) => name === 'aws:SecureTransport' && String(value) === 'false',
-  );
-  return !allows && principals.includes('*') && actions.includes('s3:*') && plain;
+function deniesPlainHttp(statement: Statement): boolean {
+  const { allows, principals, resources, notResources, conditions } = statement;
+  const hasAllObjects = notResources.length === 0 && resources.some((arn) => /^[^/]*\/?\*$/.test(arn));
+  const isForPlainHttp = conditions
+    .flatMap((condition) => Object.entries(condition))
+    .filter(([operator]) => /Bool|String(Equals|Like)/.test(operator))
+    .flatMap(([, keys]) => blocks(keys).flatMap((block) => Object.entries(block)))
+    .some(([key, value]) => key.toLowerCase() === 'aws:securetransport' && String(value) === 'false');
+  return !allows && principals.includes('*') && coversService(statement, 's3') && hasAllObjects && isForPlainHttp;
 }

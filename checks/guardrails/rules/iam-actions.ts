@@ -1,7 +1,7 @@
 import type { SynthesizedElement, SynthesizedStack } from '../../../synth/synthesized-stack';
 import { blocks, texts } from '../../../synth/terraform-json';
 import type { Finding, Guardrail } from '../guardrail';
-import { statements } from './policy-statements';
+import { isAllActions, statements } from './policy-statements';
 
 /** Checks identity policies only. In a key policy, AWS requires `kms:*` for the account root. */
 export const iamActions: Guardrail = {
@@ -25,7 +25,7 @@ function tooWide(stack: SynthesizedStack): readonly Finding[] {
     const found = statements(policy);
     if (!found) return [{ at, fix: 'Write the policy as a JSON string, so that guardrails can check it.' }];
     const allowed = found.filter(({ allows }) => allows);
-    const wildcards = allowed.flatMap(({ actions }) => actions).filter((action) => /^(\*|[^:]+:\*+)$/.test(action));
+    const wildcards = allowed.flatMap(({ actions }) => actions).filter(isAllActions);
     if (wildcards.length > 0) return [{ at, fix: `Name the actions instead of ${wildcards.join(', ')}.` }];
     return allowed.some(({ inverted }) => inverted)
       ? [{ at, fix: 'Name the actions with Action instead of NotAction.' }]

@@ -1,5 +1,5 @@
 import type { Guardrail } from '../guardrail';
-import { type Statement, statements } from './policy-statements';
+import { coversService, type Statement, statements } from './policy-statements';
 
 export const kmsPolicy: Guardrail = {
   id: 'SR-KMS-02',
@@ -19,8 +19,9 @@ export const kmsPolicy: Guardrail = {
       })),
 };
 
-function isTooWide({ principals, actions, inverted }: Statement): boolean {
+function isTooWide(statement: Statement): boolean {
+  const { principals, inverted } = statement;
   if (inverted || principals.includes('*')) return true;
-  const everything = actions.some((action) => action === '*' || action === 'kms:*');
-  return everything && !principals.every((principal) => /^arn:aws:iam::\d{12}:root$/.test(principal));
+  const everything = coversService(statement, 'kms');
+  return everything && !principals.every((principal) => /^(\d{12}|arn:aws:iam::\d{12}:root)$/.test(principal));
 }

@@ -1,7 +1,7 @@
 import type { SynthesizedElement } from '../../../synth/synthesized-stack';
 import { blocks, refersTo } from '../../../synth/terraform-json';
 import type { Guardrail } from '../guardrail';
-import { statements } from './policy-statements';
+import { coversAction, statements } from './policy-statements';
 
 const autoScalingRole = ':role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling';
 
@@ -28,8 +28,10 @@ export const nodeVolumeKey: Guardrail = {
 };
 
 function allowsAutoScaling({ config }: SynthesizedElement): boolean {
-  const granted = (statements(config['policy']) ?? [])
-    .filter(({ allows, principals }) => allows && principals.some((principal) => principal.endsWith(autoScalingRole)))
-    .flatMap(({ actions }) => actions);
-  return ['kms:CreateGrant', 'kms:GenerateDataKey*'].every((action) => granted.includes(action));
+  const granted = (statements(config['policy']) ?? []).filter(
+    ({ allows, principals }) => allows && principals.some((principal) => principal.endsWith(autoScalingRole)),
+  );
+  return ['kms:CreateGrant', 'kms:GenerateDataKey*'].every((action) =>
+    granted.some((statement) => coversAction(statement, action)),
+  );
 }

@@ -1,5 +1,5 @@
 import type { Guardrail } from '../guardrail';
-import { statements } from './policy-statements';
+import { denies } from './policy-statements';
 
 const destructive = ['kms:ScheduleKeyDeletion', 'kms:DisableKey'];
 
@@ -11,10 +11,8 @@ export const unsealKeyDeletion: Guardrail = {
     ['aws_kms_key', 'aws_kms_replica_key']
       .flatMap((type) => (stack.part === 'seal' ? stack.resources(type) : []))
       .filter(({ config }) => {
-        const denied = (statements(config['policy']) ?? [])
-          .filter(({ allows, principals }) => !allows && principals.includes('*'))
-          .flatMap(({ actions }) => actions);
-        return config['deletion_window_in_days'] !== 30 || !destructive.every((action) => denied.includes(action));
+        const isDenied = destructive.every((action) => denies(config['policy'], action));
+        return config['deletion_window_in_days'] !== 30 || !isDenied;
       })
       .map((at) => ({
         at,

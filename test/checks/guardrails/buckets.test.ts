@@ -62,6 +62,10 @@ test('a bucket refuses plain HTTP', () => {
   expect(bucketPolicy({ Principal: { AWS: 'arn:aws:iam::111122223333:root' } })).toEqual(found);
   expect(bucketPolicy({ Action: 's3:GetObject' })).toEqual(found);
   expect(bucketPolicy({ Condition: { Bool: { 'aws:SecureTransport': 'true' } } })).toEqual(found);
+  expect(bucketPolicy({ Action: '*', Condition: { Bool: { 'aws:securetransport': [false] } } })).toEqual([]);
+  expect(bucketPolicy({ Condition: { Null: { 'aws:SecureTransport': 'false' } } })).toEqual(found);
+  expect(bucketPolicy({ Resource: undefined, NotResource: deny.Resource })).toEqual(found);
+  expect(bucketPolicy({ Resource: '${aws_s3_bucket.main.arn}/logs/*' })).toEqual(found);
 });
 
 test('a bucket refuses changes of its policy', () => {
@@ -70,5 +74,11 @@ test('a bucket refuses changes of its policy', () => {
     withBucket(bucketSettings, 'aws_s3_bucket_policy', { policy: policy({ ...deny, ...statement }) });
   expect(bucketPolicy({})).toEqual([]);
   expect(bucketPolicy({ Action: 's3:PutObject' })).toEqual(found);
+  expect(bucketPolicy({ Action: 'S3:put*Polic?' })).toEqual([]);
+  expect(bucketPolicy({ Action: undefined, NotAction: 's3:Get*' })).toEqual([]);
+  expect(bucketPolicy({ Action: undefined, NotAction: 's3:Put*' })).toEqual(found);
+  expect(bucketPolicy({ Resource: '${aws_s3_bucket.main.arn}/*' })).toEqual(found);
+  expect(bucketPolicy({ Resource: undefined, NotResource: '${aws_s3_bucket.main.arn}' })).toEqual(found);
+  expect(bucketPolicy({ Resource: undefined, NotResource: '${aws_s3_bucket.main.arn}/*' })).toEqual([]);
   expect(bucketPolicy({ Effect: 'Allow' })).toEqual(found);
 });

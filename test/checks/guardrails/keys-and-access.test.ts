@@ -32,6 +32,10 @@ describe.each(['aws_kms_key', 'aws_kms_replica_key'])('%s', (type) => {
     expect(key(policy(root, { ...anyone, Principal: { AWS: ['*'] } }))).toHaveLength(1);
     expect(key(policy(root, { ...anyone, NotPrincipal: { AWS: 'arn:aws:iam::111122223333:root' } }))).toHaveLength(1);
     const app = 'arn:aws:iam::111122223333:role/app';
+    for (const Action of ['KMS:*', 'kms:**', 'kms:?*']) {
+      expect(key(policy({ ...root, Action, Principal: { AWS: app } }))).toHaveLength(1);
+    }
+    expect(key(policy({ ...root, Principal: { AWS: '111122223333' } }))).toEqual([]);
     expect(key(policy({ ...root, Principal: { AWS: app } }))).toHaveLength(1);
     expect(key(policy({ ...root, Principal: { AWS: [root.Principal.AWS, app] } }))).toHaveLength(1);
     expect(key(policy(root, { ...anyone, Principal: { AWS: app }, Action: ['kms:Decrypt', 'kms:*'] }))).toHaveLength(1);
@@ -47,6 +51,8 @@ describe.each(['aws_kms_key', 'aws_kms_replica_key'])('%s', (type) => {
     const key = (keyPolicy: string, days = 30, part = 'seal') =>
       findings(unsealKeyDeletion, resource(type, { policy: keyPolicy, deletion_window_in_days: days }), part);
     expect(key(policy(root, deny))).toEqual([]);
+    expect(key(policy(root, { ...deny, Action: ['kms:Schedule*', 'kms:disablekey'] }))).toEqual([]);
+    expect(key(policy(root, { ...deny, Resource: undefined, NotResource: '*' }))).toHaveLength(1);
     expect(key(policy(root), 7, 'cluster')).toEqual([]);
     expect(key(policy(root, deny), 7)).toHaveLength(1);
     expect(key(policy(root))).toHaveLength(1);
@@ -113,7 +119,7 @@ describe('a policy of a role', () => {
     expect(rolePolicy({ Effect: 'Deny', Action: '*', Resource: '*' })).toEqual([]);
   });
 
-  test.each(['*', 's3:*', ['kms:Decrypt', 'ec2:*']])('does not allow %j', (Action) => {
+  test.each(['*', 's3:*', 's3:?*', ['kms:Decrypt', 'ec2:*']])('does not allow %j', (Action) => {
     expect(rolePolicy({ Effect: 'Allow', Action, Resource: '*' })).toEqual(['aws_iam_role_policy.it']);
   });
 

@@ -133,7 +133,7 @@ const withoutReplica: AwsAnswers = {
 };
 const onlyRole = (role: string) => ({
   ...everything,
-  Condition: { ArnLike: { 'aws:PrincipalArn': `*:role/${role}` } },
+  Condition: { ArnLike: { 'aws:PrincipalArn': `arn:aws:iam::*:role/${role}` } },
 });
 const withKey = { ...key(), ...keyPolicy(everything) };
 
@@ -207,6 +207,9 @@ table(
       absent('publicAccessBlock', 'NoSuchPublicAccessBlockConfiguration'),
     ],
     ['to everyone', 'failure', statement({ Effect: 'Allow' })],
+    ['to everyone', 'failure', statement({ Effect: 'Allow', Principal: undefined, NotPrincipal: root })],
+    ['replace NotPrincipal', 'failure', statement({ Principal: undefined, NotPrincipal: root })],
+    ['ok', 'ok', statement({ Resource: undefined, NotResource: 'arn:aws:s3:::acme-states/teams/vault/*' })],
     ['denies s3:PutObject', 'failure', puts('encryption', 'AES256')],
     ['set existing.stateBucket.keyArn to arn:other', 'failure', puts('encryption-aws-kms-key-id', 'arn:other')],
     ['ok', 'ok', puts('encryption-aws-kms-key-id', existing.stateBucket.keyArn)],

@@ -16,7 +16,14 @@ import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 import { keyProblems } from './keys';
 import { summary } from './problems';
-import { applies, isForEveryone, type Statement, statementsOf } from './resource-policy';
+import {
+  applies,
+  coversRequest,
+  isForEveryone,
+  replaceNotPrincipal,
+  type Statement,
+  statementsOf,
+} from './resource-policy';
 
 export const bucket: Check = {
   id: 'existing-bucket',
@@ -91,8 +98,9 @@ function* policyProblems(environment: Environment, statements: readonly Statemen
   for (const [index, statement] of statements.entries()) {
     const { Sid = `${index + 1}`, Effect, Condition } = statement;
     const place = `the statement ${Sid} of the bucket's policy`;
+    const decide = Effect === 'Allow' ? coversRequest : applies;
     const those = (...answers: readonly string[]) =>
-      requests.flatMap((one) => (answers.includes(applies(statement, one)) ? one.action : [])).join(', ');
+      requests.flatMap((one) => (answers.includes(decide(statement, one)) ? one.action : [])).join(', ');
     if (Effect === 'Allow') {
       if (!isForEveryone(statement) || !those('yes', 'maybe')) continue;
       yield (Condition ? warning : failure)(
@@ -101,7 +109,10 @@ function* policyProblems(environment: Environment, statements: readonly Statemen
       );
     } else if (those('yes')) {
       const keys = Object.values(Condition ?? {}).flatMap((values) => values[`${header}-aws-kms-key-id`] ?? []);
-      const ask = `ask the owner of the bucket to allow this to ${roleArn}, with SSE-KMS`;
+      const change = statement.NotPrincipal
+        ? `${replaceNotPrincipal} ${roleArn}`
+        : `allow this to ${roleArn}, with SSE-KMS`;
+      const ask = `ask the owner of the bucket to ${change}`;
       yield failure(`${place} denies ${those('yes')}`, keys[0] ? `set existing.stateBucket.keyArn to ${keys[0]}` : ask);
     } else if (those('maybe')) {
       const fix = `ask the owner of the bucket whether it applies to ${roleArn}`;

@@ -6,7 +6,7 @@ import { awsAccess, awsRefusal } from '../../../clients/aws';
 import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
 import { summary } from './problems';
-import { applies, type Request, statementsOf } from './resource-policy';
+import { applies, type Request, replaceNotPrincipal, statementsOf } from './resource-policy';
 
 export const sealKey: Check = {
   id: 'existing-seal-key',
@@ -87,10 +87,18 @@ function policyProblems(resource: string, policy: string | undefined, { actions,
   if (those('no')) {
     // KMS refuses a policy that names a role which does not exist yet.
     const principal = `${roleArn.split(':role/')[0]}:root`;
+    const hasNotPrincipal = statements.some(
+      (statement) =>
+        statement.Effect === 'Deny' &&
+        statement.NotPrincipal &&
+        actions.some((action) => applies(statement, { ...user, action, resource }) === 'yes'),
+    );
     return [
       failure(
         `the policy of ${resource} does not allow ${those('no')} to ${roleArn}`,
-        `ask the owner of the key to allow this to the principal ${principal}, with the condition aws:PrincipalArn = ${roleArn}`,
+        hasNotPrincipal
+          ? `ask the owner of the key to ${replaceNotPrincipal} ${roleArn}`
+          : `ask the owner of the key to allow this to the principal ${principal}, with the condition aws:PrincipalArn = ${roleArn}`,
       ),
     ];
   }

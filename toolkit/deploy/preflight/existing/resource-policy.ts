@@ -1,67 +1,94 @@
-import { matches } from '../../../../constructs/aws/policy';
+import { listsAction } from '../../../../constructs/aws/internal/actions';
+import { type Answer, allOf, answerOf, anyOf, not } from './answer';
+import { type Conditions, type KnownKeys, matchesValue, meetsConditions } from './policy-conditions';
 
 type Texts = string | readonly string[];
+type Principals = string | { readonly AWS?: Texts; readonly CanonicalUser?: Texts };
 
 /** A statement of the policy of a key or a bucket. */
 export interface Statement {
   readonly Sid?: string;
   readonly Effect: 'Allow' | 'Deny';
-  readonly Principal?: string | { readonly AWS?: Texts };
+  readonly Principal?: Principals;
+  readonly NotPrincipal?: Principals;
   readonly Action?: Texts;
   readonly NotAction?: Texts;
   readonly Resource?: Texts;
-  readonly Condition?: Readonly<Record<string, Readonly<Record<string, Texts>>>>;
+  readonly NotResource?: Texts;
+  readonly Condition?: Conditions;
 }
 
 /** What is known about a request before it is sent. */
 export interface Request {
+  /** A role with a permissions boundary, as the roles of CI and of Vault have. */
   readonly roleArn: string;
   readonly action: string;
   readonly resource: string;
-  /** Values of condition keys, by their name in lower case. */
-  readonly context?: Readonly<Record<string, string>>;
+  readonly context?: KnownKeys;
 }
+
+/** Completes "ask the owner to …", for a denial with NotPrincipal. */
+export const replaceNotPrincipal =
+  'replace NotPrincipal with the condition ArnNotEquals on aws:PrincipalArn, and exempt';
 
 export function statementsOf(policy: string | undefined): readonly Statement[] {
-  return policy ? [JSON.parse(policy).Statement ?? []].flat() : [];
+  if (!policy) return [];
+  // In the older version of the language, a variable is plain text.
+  const hasVariables = JSON.parse(policy).Version === '2012-10-17';
+  const escaped = hasVariables ? policy : policy.replaceAll('$', () => `\${$}`);
+  return [JSON.parse(escaped).Statement ?? []].flat();
 }
 
-export function isForEveryone({ Principal }: Statement): boolean {
-  return principalsOf(Principal).includes('*');
+/** Whether a statement applies to strangers too. */
+export function isForEveryone({ Principal, NotPrincipal }: Statement): boolean {
+  return NotPrincipal ? !namesIn(NotPrincipal).includes('*') : namesIn(Principal).includes('*');
 }
 
-/** Whether a statement applies to a request. `maybe`: this depends on something that the request does not have. */
-export function applies(statement: Statement, request: Request): 'yes' | 'no' | 'maybe' {
-  const { Principal, Action, NotAction, Resource = '*', Condition = {} } = statement;
-  const { roleArn, action, resource } = request;
-  const account = roleArn.split(':')[4]!;
-  const names = ['*', account, `arn:aws:iam::${account}:root`, roleArn];
-  const isListed = [Action ?? NotAction ?? []].flat().some((one) => matches(one.toLowerCase(), action.toLowerCase()));
-  if (isListed === (Action === undefined) || ![Resource].flat().some((one) => matches(one, resource))) return 'no';
-  if (Principal && !principalsOf(Principal).some((one) => names.includes(one))) return 'no';
+/** Whether a statement applies to a request. */
+export function applies(statement: Statement, request: Request): Answer {
+  return allOf([coversRole(statement, request.roleArn), coversRequest(statement, request)]);
+}
 
-  const context: Request['context'] = {
+/** As {@link applies}, but ignores the principals of the statement. */
+export function coversRequest(statement: Statement, { roleArn, action, resource, context }: Request): Answer {
+  const { Action = [], NotAction, Resource = [], NotResource, Condition = {} } = statement;
+  const known = {
     'aws:principalarn': roleArn,
-    'aws:principalaccount': account,
-    'kms:calleraccount': account,
+    'aws:principalaccount': accountOf(roleArn),
+    'kms:calleraccount': accountOf(roleArn),
     'aws:securetransport': 'true',
-    ...request.context,
+    ...context,
   };
-  const results = Object.entries(Condition).flatMap(([operator, keys]) =>
-    Object.entries(keys).map(([key, values]) => holds(operator, [values].flat(), context[key.toLowerCase()])),
-  );
-  if (results.includes(false)) return 'no';
-  return Principal && results.every((result) => result) ? 'yes' : 'maybe';
+  const listsResource = (patterns: Texts) =>
+    anyOf([patterns].flat().map((pattern) => matchesValue(pattern, resource, known)));
+  return allOf([
+    answerOf(NotAction ? !listsAction(NotAction, action) : listsAction(Action, action)),
+    NotResource ? not(listsResource(NotResource)) : listsResource(Resource),
+    meetsConditions(Condition, known),
+  ]);
 }
 
-/** Undefined if the value or the operator is unknown. */
-function holds(operator: string, values: readonly unknown[], actual: string | undefined): boolean | undefined {
-  if (actual === undefined) return undefined;
-  if (operator === 'Null') return String(values[0]) === 'false';
-  if (!/^((String|Arn)(Not)?(Equals|Like)|Bool)(IfExists)?$/.test(operator)) return undefined;
-  return values.some((value) => matches(String(value), actual)) !== operator.includes('Not');
+function coversRole({ Effect, Principal, NotPrincipal }: Statement, roleArn: string): Answer {
+  if (!NotPrincipal) return listsRole(Principal, roleArn);
+  // A denial cannot exempt a role with a permissions boundary.
+  // https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_elements_notprincipal.html
+  return Effect === 'Deny' ? 'yes' : not(listsRole(NotPrincipal, roleArn));
 }
 
-function principalsOf(principal: Statement['Principal']): readonly string[] {
-  return [(typeof principal === 'string' ? principal : principal?.AWS) ?? []].flat();
+function listsRole(principals: Principals | undefined, roleArn: string): Answer {
+  const account = accountOf(roleArn);
+  const names = namesIn(principals);
+  if (['*', account, `arn:aws:iam::${account}:root`, roleArn].some((name) => names.includes(name))) return 'yes';
+  // Neither the name of the session nor the canonical ID of the account is known.
+  const sessions = `arn:aws:sts::${account}:assumed-role/${roleArn.split('/').at(-1)}/`;
+  const hasCanonicalUser = typeof principals === 'object' && 'CanonicalUser' in principals;
+  return hasCanonicalUser || names.some((name) => name.startsWith(sessions)) ? 'maybe' : 'no';
+}
+
+function namesIn(principals: Principals | undefined): readonly string[] {
+  return [(typeof principals === 'string' ? principals : principals?.AWS) ?? []].flat();
+}
+
+function accountOf(arn: string): string {
+  return arn.split(':')[4]!;
 }
