@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { configFile, runsFromSource } from '../config/library';
 import { type Project, readProject } from '../config/project';
 import { UserError } from '../constructs/user-error';
-import { findProjectRoot } from './project-root';
+import { requireProjectRoot } from './project-root';
 
 export { findProjectRoot, inProject } from './project-root';
 
@@ -12,12 +12,11 @@ export { findProjectRoot, inProject } from './project-root';
  * @throws UserError if there is no project, or if it has a mistake.
  */
 export function loadProject(): Project {
-  const root = findProjectRoot();
-  if (root === undefined) {
-    throw new UserError(
-      `There is no ${configFile} in this folder or above it. Change to a project, or create one: npx strongroom new`,
-    );
-  }
+  return projectAt(requireProjectRoot());
+}
+
+/** Loads the project whose configuration is in `root`. @throws UserError if it has a mistake. */
+export function projectAt(root: string): Project {
   const exported = inFolder(root, () => {
     registerLoader();
     return require(join(root, configFile)).default;

@@ -31,7 +31,7 @@ export function addNewCommand(program: Command): void {
     .option('--recovery-region <region>', 'region for copies of the unseal key and of snapshots (default: none)')
     .option('--alerts <channel>', 'Slack channel for alerts, or none (default: platform-alerts)')
     .option('--tenant <name>', 'name of the first tenant (default: demo)')
-    .action(async (folder, options) => (await import('../../toolkit/project/new/new')).createProject(folder, options));
+    .action(async (folder, options) => (await import('../project/new')).newCommand(folder, options));
 }
 
 export function addTenantCommands(program: Command): void {
@@ -49,9 +49,7 @@ export function addTenantCommands(program: Command): void {
     )
     .option('--database [kind]', 'let Vault create its database users: postgres (the default) or mysql')
     .option('--database-host <host>', 'host of that database, if the tenant gets one environment (default: an example)')
-    .action(async (name, options) =>
-      (await import('../../toolkit/project/tenant-new/tenant-new')).createTenant(name, options),
-    );
+    .action(async (name, options) => (await import('../project/tenant-new')).tenantNewCommand(name, options));
 }
 
 export function addImportCommand(program: Command): void {
@@ -85,7 +83,7 @@ export function addProviderCommands(program: Command): void {
       '--mirror <source>',
       'folder or https URL of a mirror (default: STRONGROOM_PROVIDER_MIRROR, else the registry)',
     )
-    .action(async (options) => (await import('../../toolkit/project/providers-lock')).lockProviders(options));
+    .action(async (options) => (await import('../project/providers-lock')).lockCommand(options));
 }
 
 export function addUpdateCommand(program: Command): void {
@@ -98,5 +96,5 @@ export function addUpdateCommand(program: Command): void {
     .summary('take another version of Strongroom')
     .argument('<source>', 'the new version: a tarball from npm pack, the folder of a clone, or a Git URL')
     .option('--keep', 'keep the new version even if its check fails')
-    .action(async (source, options) => (await import('../../toolkit/project/update/update')).update(source, options));
+    .action(async (source, options) => (await import('../project/update')).updateCommand(source, options));
 }

@@ -17,7 +17,7 @@ export function addReviewCommands(program: Command): void {
     .option('--env <name>', 'report only this environment, with its details')
     .option('--details', 'show every stack, warning and waiver')
     .option(...json)
-    .action(async (options) => (await import('../../toolkit/review/synth/synth')).synth(options));
+    .action(async (options) => (await import('../review/synth')).synthCommand(options));
 
   command(
     program,
@@ -32,7 +32,7 @@ export function addReviewCommands(program: Command): void {
       'with --write: accept a refused change, after you have done its steps. The refusal names the path',
     )
     .option(...json)
-    .action(async (options) => (await import('../../toolkit/review/check/check')).check(options));
+    .action(async (options) => (await import('../review/check')).checkCommand(options));
 
   command(
     program,
@@ -128,7 +128,7 @@ function addAclCommands(program: Command): void {
     )
     .option('--identity <template=value...>', 'values of the client for templates, such as identity.entity.name=ana')
     .option(...json)
-    .action(async (options) => (await import('../../toolkit/review/acl/can')).can(options));
+    .action(async (options) => (await import('../review/acl-can')).canCommand(options));
   // Commander would keep the last value, and answer another question than the first one.
   for (const name of ['path', 'op', 'data', 'wrap-ttl']) {
     let count = 0;
@@ -152,17 +152,17 @@ function addAclCommands(program: Command): void {
     .argument('<file...>', 'files with policies in HCL or JSON, or folders of them')
     .option('--together', 'treat the files as the policies of one token')
     .option(...json)
-    .action(async (files, options) => (await import('../../toolkit/review/acl/lint')).lintFiles(files, options));
+    .action(async (files, options) => (await import('../review/acl-lint')).lintCommand(files, options));
 }
 
 function addListCommands(program: Command): void {
   const list = program.command('list').description('list images, charts, objects, connections and environments');
   command(list, 'images', 'list the container images that an environment deploys', 'list images prod')
     .argument(...environment)
-    .action(async (name) => (await import('../../toolkit/review/list')).images(name));
+    .action(async (name) => (await import('../review/list')).images(name));
   command(list, 'objects', 'print the Kubernetes objects of the tenants as JSON, for kubectl apply', 'list objects dr')
     .argument(...environment)
-    .action(async (name) => (await import('../../toolkit/review/list')).objects(name));
+    .action(async (name) => (await import('../review/list')).objects(name));
   command(
     list,
     'charts',
@@ -170,7 +170,7 @@ function addListCommands(program: Command): void {
     'list charts prod',
   )
     .argument(...environment)
-    .action(async (name) => (await import('../../toolkit/review/list')).charts(name));
+    .action(async (name) => (await import('../review/list')).charts(name));
   command(
     list,
     'connections',
@@ -178,7 +178,7 @@ function addListCommands(program: Command): void {
     'list connections prod',
   )
     .argument(...environment)
-    .action(async (name) => (await import('../../toolkit/review/list')).connections(name));
+    .action(async (name) => (await import('../review/list')).connections(name));
   command(
     list,
     'environments',
@@ -186,5 +186,5 @@ function addListCommands(program: Command): void {
     'list environments --json',
   )
     .option(...json)
-    .action(async (options) => (await import('../../toolkit/review/list')).environments(options));
+    .action(async (options) => (await import('../review/list')).environments(options));
 }

@@ -103,7 +103,5 @@ function addEnvironmentCommands(program: Command): void {
       values.existingFile,
     )
     .option('--yes', 'do not ask for confirmation if another environment has the same account or holders')
-    .action(async (name, options) =>
-      (await import('../../toolkit/project/env-new/env-new')).createEnvironment(name, options),
-    );
+    .action(async (name, options) => (await import('../project/env-new')).envNewCommand(name, options));
 }

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, statSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { newCommand } from '../../cli/project/new';
 import { libraryRoot } from '../../config/library';
-import { createProject } from '../../toolkit/project/new/new';
 
 export const emptyFolder = () => realpathSync(mkdtempSync(join(tmpdir(), 'strongroom-new-')));
 
@@ -25,8 +25,8 @@ export async function printedBy(work: () => unknown): Promise<string> {
 }
 
 /** Runs `strongroom new` in this process, and returns what it prints. */
-export function runNew(root: string, options: Parameters<typeof createProject>[1] = {}): Promise<string> {
-  return printedBy(() => createProject(root, options, async () => packed));
+export function runNew(root: string, options: Parameters<typeof newCommand>[1] = {}): Promise<string> {
+  return printedBy(() => newCommand(root, { ...options, pack: async () => packed }));
 }
 
 /** Lets this process load a new project. */

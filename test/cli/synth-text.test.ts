@@ -1,8 +1,8 @@
 import { IamRole } from '@cdktf/provider-aws/lib/iam-role';
 import { SqsQueue } from '@cdktf/provider-aws/lib/sqs-queue';
 import { checkStacks } from '../../checks/guardrails/check';
+import { detailLines, summaryLines } from '../../cli/review/synth-text';
 import { outcomeOf } from '../../toolkit/review/synth/report';
-import { detailLines, summaryLines } from '../../toolkit/review/synth/text';
 import { example } from '../example/project';
 import { synthesizeShop } from '../stacks/small-project';
 

@@ -5,6 +5,7 @@ import { readProject } from '../../config/project';
 import { dr } from '../../environments/dr';
 import { prod } from '../../environments/prod';
 import { inputsFrom, projectAnswers } from '../../toolkit/project/new/answers';
+import { FakeIo } from '../context';
 import { example, loadEnvironments } from '../example/project';
 
 const answers = {
@@ -50,7 +51,7 @@ test('a name that the organization has chosen stays', () => {
 });
 
 test('a new project has these names in its organization', async () => {
-  const { organization, environment } = inputsFrom(await projectAnswers({}));
+  const { organization, environment } = inputsFrom(await projectAnswers(new FakeIo(), {}));
   expect(environment).not.toHaveProperty('roles');
   const [first] = readProject(
     { organization, environments: [{ ...environment, tenants: [] }] },

@@ -1,7 +1,7 @@
+import { connections } from '../../cli/review/list';
 import { isWithin } from '../../constructs/network/cidr';
 import { AwsEngine } from '../../constructs/vault/engines/aws-engine';
 import { callingTypes, connectionsOf, serverConnections } from '../../stacks/vault-connections';
-import { connections } from '../../toolkit/review/list';
 import { synthesizeAll } from '../all-stacks';
 import { restoreAfterEach } from '../conditions';
 import { AwsAccount } from '../constructs/ci/aws-account';

@@ -1,4 +1,5 @@
 import { UserError } from '../../constructs/user-error';
+import type { Io } from '../io';
 
 interface Questionnaire<Field extends string> {
   /** In the order in which they are asked. */
@@ -12,30 +13,29 @@ interface Questionnaire<Field extends string> {
 }
 
 /**
- * Asks for the answers that are not given. A person is asked again after a mistake.
+ * Asks for the answers that are not given. Without a terminal, the proposals are used. A person is asked again after a mistake.
  *
- * @param question Asks a person. @default - the proposals are used
  * @throws UserError if a given answer is not valid, or if one without a proposal is missing.
  */
 export async function answersTo<Field extends string>(
+  io: Io,
   { questions, proposed, check, missing = (field) => `${field}: is missing.` }: Questionnaire<Field>,
   given: Partial<Record<Field, string>>,
-  question?: (text: string) => Promise<string>,
 ): Promise<Partial<Record<Field, string>>> {
   check(given);
   const answers = { ...given };
   for (const field of Object.keys(questions) as Field[]) {
     const proposal = proposed[field];
     while (answers[field] === undefined) {
-      if (!question && proposal === undefined) throw new UserError(missing(field));
+      if (!io.isInteractive && proposal === undefined) throw new UserError(missing(field));
       const hint = proposal === undefined ? '' : ` [${proposal}]`;
-      const answer = (await question?.(`${questions[field]}${hint}: `)) || (proposal ?? '');
+      const answer = (io.isInteractive && (await io.ask(`${questions[field]}${hint}: `))) || (proposal ?? '');
       try {
         check({ ...answers, [field]: answer });
         answers[field] = answer;
       } catch (error) {
-        if (!question) throw error;
-        console.error((error as Error).message);
+        if (!io.isInteractive) throw error;
+        io.info((error as Error).message);
       }
     }
   }

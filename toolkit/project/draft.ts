@@ -6,7 +6,7 @@ import { checkStacks, findingText } from '../../checks/guardrails/check';
 import { configFile, libraryRoot } from '../../config/library';
 import type { Project } from '../../config/project';
 import { UserError } from '../../constructs/user-error';
-import { inFolder, loadProject } from '../../synth/load-project';
+import { inFolder, projectAt } from '../../synth/load-project';
 import { synthesize } from '../../synth/synthesize';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { type Files, writeAll } from './write-all';
@@ -44,7 +44,7 @@ function inDraft<Result>(
     prepare(folder);
     // After an interruption the folder stays, and must not be committed.
     writeAll(folder, new Map([...files, ['.gitignore', '*\n']]));
-    return work(inFolder(folder, loadProject));
+    return work(inFolder(folder, () => projectAt(folder)));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

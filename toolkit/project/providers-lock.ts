@@ -3,16 +3,19 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { providers } from '../../config/versions';
 import { UserError } from '../../constructs/user-error';
-import { findProjectRoot, inProject, loadProject } from '../../synth/load-project';
 import { lockFileName, locksText, readLocks } from '../../synth/lock-file';
 import { checksumsFile } from '../../synth/provider-checksums';
 import { terraformProgram } from '../../synth/terraform-program';
-import { logFolder } from '../ambient';
 import { Terraform, terraformVersion } from '../clients/terraform';
 import { requireMirror } from '../clients/terraform-installation';
+import type { Caller } from '../context';
+import { setting } from '../machine';
+import { logFolderOf, pathIn } from '../paths';
 import { writeAll } from './write-all';
 
-interface LockOptions {
+export interface LockOptions {
+  /** Folder of the project. Its configuration is not loaded. */
+  readonly root: string;
   /** @default - Linux and macOS on both architectures */
   readonly platform?: readonly string[];
   /** Folder of a filesystem mirror, or URL of a network mirror. @default - STRONGROOM_PROVIDER_MIRROR, else the registry */
@@ -22,14 +25,15 @@ interface LockOptions {
 const usualPlatforms = ['darwin_amd64', 'darwin_arm64', 'linux_amd64', 'linux_arm64'];
 
 /** Writes the checksums of the providers into the project. Those for the other one of Terraform and OpenTofu stay. */
-export async function lockProviders(options: LockOptions): Promise<void> {
-  // Outside a project, loading it says what to do.
-  const root = findProjectRoot() ?? loadProject().root;
+export async function lockProviders(
+  { io }: Pick<Caller, 'io'>,
+  { root, ...options }: LockOptions,
+): Promise<{ readonly file: string }> {
   const platforms = [...new Set(options.platform ?? usualPlatforms)];
   const wrong = platforms.find((platform) => !/^[a-z]+_[a-z\d]+$/.test(platform));
   if (wrong !== undefined) throw new UserError(`--platform: '${wrong}' is not a platform. Write it as linux_amd64.`);
   const { registry } = terraformProgram();
-  const mirror = options.mirror ?? (process.env['STRONGROOM_PROVIDER_MIRROR'] || undefined);
+  const mirror = options.mirror ?? setting('STRONGROOM_PROVIDER_MIRROR');
   const source = mirror === undefined ? [] : [mirrorOption(mirror, registry, platforms)];
   await terraformVersion();
 
@@ -38,9 +42,10 @@ export async function lockProviders(options: LockOptions): Promise<void> {
     const required = Object.entries(providers).map(([name, version]) => [name, { source: name, version }]);
     const configuration = { terraform: { required_providers: Object.fromEntries(required) } };
     writeFileSync(join(directory, 'main.tf.json'), JSON.stringify(configuration));
-    console.error(`Reading ${required.length} providers for ${platforms.join(', ')} from ${mirror ?? registry}`);
+    io.info(`Reading ${required.length} providers for ${platforms.join(', ')} from ${mirror ?? registry}`);
     const args = [...source, ...platforms.map((platform) => `-platform=${platform}`)];
-    await new Terraform({}, logFolder).lock({ name: 'providers', directory }, args, console.error).catch((error) => {
+    const terraform = new Terraform({}, logFolderOf({ root }));
+    await terraform.lock({ name: 'providers', directory }, args, io.info).catch((error) => {
       const fewer = mirror?.startsWith('https://')
         ? ' If the mirror lacks a platform, name those that it has with --platform.'
         : '';
@@ -53,7 +58,7 @@ export async function lockProviders(options: LockOptions): Promise<void> {
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
-  console.log(`Wrote ${inProject(checksumsFile)}. Review and commit it.`);
+  return { file: pathIn({ root }, checksumsFile) };
 }
 
 function mirrorOption(mirror: string, registry: string, platforms: readonly string[]): string {

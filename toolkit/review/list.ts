@@ -5,49 +5,25 @@ import type { Chart } from '../../constructs/platform/chart';
 import { imageName, locateImage } from '../../constructs/platform/image';
 import { callingTypes, connectionsOf, serverConnections } from '../../stacks/vault-connections';
 import { customResources } from '../../synth/custom-resources';
-import { loadProject } from '../../synth/load-project';
-import { synthesizeOne } from '../../synth/synthesize';
 import type { SynthesizedElement, SynthesizedStack } from '../../synth/synthesized-stack';
-import { pipelineEnvironments } from '../deploy/ci/environments';
+import type { EnvironmentContext } from '../context';
 import { requireOwnVault } from '../own-vault';
 
-/** Prints the environments that pipelines deploy, in the order in which they are applied. */
-export function environments({ json }: { readonly json?: boolean }): void {
-  const names = pipelineEnvironments(loadProject());
-  console.log(json ? JSON.stringify(names) : names.join('\n'));
-}
-
-/** Prints one image a line, as its publisher names it. */
-export function images(name: string): void {
-  const { stacks, environment } = synthesizeOne(name);
-  console.log(imagesOf(stacks, environment.images.mirror).join('\n'));
-}
-
-/** Prints one chart a line, as arguments of `helm pull`. */
-export function charts(name: string): void {
-  for (const { repository, name: chart, version } of chartsOf(synthesizeOne(name).stacks)) {
-    const source = repository.startsWith('oci:') ? `${repository}/${chart}` : `${chart} --repo ${repository}`;
-    console.log(`${source} --version ${version}`);
-  }
-}
-
-/** Prints one line for each host outside the cluster that Vault calls by HTTPS: the way, the host, and what needs it. */
-export function connections(name: string): void {
-  const { stacks, environment } = synthesizeOne(name);
+/** Returns the hosts outside the cluster that Vault calls by HTTPS. @throws UserError for an existing Vault. */
+export function vaultConnections({
+  environment,
+  stacks,
+}: Pick<EnvironmentContext, 'environment' | 'stacks'>): ReturnType<typeof serverConnections> {
   requireOwnVault(environment, 'Its owner decides what it can connect to.');
   const inside = stacks
     .flatMap((stack) => callingTypes.flatMap((type) => stack.resources(type)))
     .flatMap(({ type, config }) => connectionsOf(environment, type, config));
-  const all = [...serverConnections(environment), ...inside];
-  const width = Math.max(...all.map(({ host }) => host.length));
-  const lines = all.map(({ way, host, purpose }) => `${way.padEnd(13)}  ${host.padEnd(width)}  ${purpose}`);
-  console.log([...new Set(lines)].join('\n'));
+  return [...serverConnections(environment), ...inside];
 }
 
-/** Prints the Kubernetes objects of all tenants, for kubectl. */
-export function objects(name: string): void {
-  const items = customResources(synthesizeOne(name).stacks.filter(({ part }) => part.startsWith('tenant-')));
-  console.log(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 2));
+/** Returns the Kubernetes objects of all tenants. */
+export function tenantObjects(stacks: readonly SynthesizedStack[]): ReturnType<typeof customResources> {
+  return customResources(stacks.filter(({ part }) => part.startsWith('tenant-')));
 }
 
 /** Names of the container images in stacks, without the mirror in front. Applications in the account's own registry need no download. */

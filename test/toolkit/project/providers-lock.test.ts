@@ -1,8 +1,10 @@
 // Terraform and OpenTofu are real here. The providers are scripts that nothing starts.
+
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { lockCommand } from '../../../cli/project/providers-lock';
 import { providers } from '../../../config/versions';
 import { lockFileName, readLocks } from '../../../synth/lock-file';
 import { writeOutput } from '../../../synth/outdir';
@@ -10,7 +12,6 @@ import { checksumsFile, checksumsVariable, missingChecksums } from '../../../syn
 import { registries, terraformProgram } from '../../../synth/terraform-program';
 import { findProgram } from '../../../toolkit/clients/command';
 import { Terraform, terraformVersion } from '../../../toolkit/clients/terraform';
-import { lockProviders } from '../../../toolkit/project/providers-lock';
 import { restoreAfterEach, testUnless } from '../../conditions';
 
 restoreAfterEach();
@@ -64,7 +65,7 @@ describe.each([
 
   withProgram('a stack gets the checksums of its providers, and another package is refused', async () => {
     expect(missingChecksums(root)).toContain('The project has no providers.lock.hcl');
-    await lockProviders({ platform });
+    await lockCommand({ platform });
     expect(missingChecksums(root)).toBeUndefined();
     synthesize();
     const hashes = platform.map(() => expect.stringMatching(/^h1:/));
@@ -79,8 +80,8 @@ describe.each([
 
   withProgram('a platform that the mirror lacks leaves the file as it is', async () => {
     writeFileSync(checksumsFile, '# before');
-    await expect(lockProviders({ platform: ['openbsd_arm'] })).rejects.toThrow(/openbsd_arm.*Nothing was written/s);
-    await expect(lockProviders({})).rejects.toThrow(
+    await expect(lockCommand({ platform: ['openbsd_arm'] })).rejects.toThrow(/openbsd_arm.*Nothing was written/s);
+    await expect(lockCommand({})).rejects.toThrow(
       new RegExp(`^The mirror 'mirror' lacks aws .*, or run: npx strongroom providers lock --platform ${here}$`, 's'),
     );
     expect(readFileSync(checksumsFile, 'utf8')).toBe('# before');
@@ -88,7 +89,7 @@ describe.each([
 });
 
 testUnless(missing('terraform'))('checksums of other versions are not used, and cause a warning', async () => {
-  await lockProviders({ platform });
+  await lockCommand({ platform });
   writeFileSync(checksumsFile, readFileSync(checksumsFile, 'utf8').replaceAll(providers.aws, '5.0.0'));
   synthesize('5.0.0');
   expect(readLocks(lockFile)[0]!.hashes).toHaveLength(2);
@@ -101,7 +102,7 @@ testUnless(missing('terraform'))('checksums of other versions are not used, and 
 testUnless(missing('terraform') || missing('tofu'))('the file keeps the checksums of both programs', async () => {
   for (const program of ['terraform', 'tofu']) {
     process.env['TERRAFORM_BINARY_NAME'] = program;
-    await lockProviders({ platform });
+    await lockCommand({ platform });
   }
   expect(readLocks(checksumsFile)).toHaveLength(2 * Object.keys(providers).length);
 });

@@ -1,9 +1,10 @@
 import type { App } from 'cdktf';
+import { charts } from '../../../cli/review/list';
 import type { EnvironmentInput } from '../../../config/environment';
 import { prod } from '../../../environments/prod';
 import { addStacks } from '../../../stacks/environment-stacks';
 import { synthesizeApp } from '../../../synth/synthesize-app';
-import { charts, imagesOf } from '../../../toolkit/review/list';
+import { imagesOf } from '../../../toolkit/review/list';
 import { restoreAfterEach } from '../../conditions';
 import { example, readEnvironment } from '../../example/project';
 

@@ -6,6 +6,7 @@ import { UserError } from '../../../constructs/user-error';
 import { answersTo } from '../../input/questions';
 import { mistakeAt, readEntries } from '../../input/read-entries';
 import { MiB, readFileInput, textOf } from '../../input/read-input';
+import type { Io } from '../../io';
 import { camelCase } from '../source-text';
 import { refuseName } from './env-files';
 
@@ -25,16 +26,11 @@ const questions: Readonly<Record<Exclude<keyof Answers, (typeof unasked)[number]
 };
 
 /**
- * Asks for the answers that are not given.
+ * Asks for the answers that are not given. Without a terminal, the proposals are used.
  *
- * @param question Asks a person. @default - the proposals are used
  * @throws UserError if a given answer is not valid, or if one without a proposal is missing.
  */
-export async function completed(
-  given: Partial<Answers>,
-  project: Project,
-  question?: (text: string) => Promise<string>,
-): Promise<Answers> {
+export async function completed(io: Io, given: Partial<Answers>, project: Project): Promise<Answers> {
   const proposed = proposals(project.environments);
   const check = (answers: Partial<Answers>) => {
     const { name } = newEnvironment(withStandIns(answers, proposed), project).environment;
@@ -44,7 +40,7 @@ export async function completed(
   const known = { ...(costCentre && { costCentre }), ...given };
   const missing = (field: keyof Answers) =>
     `${field}: is missing. Give it as ${field === 'name' ? 'the argument' : `--${optionOf(field)}`}, or run this in a terminal, which asks for it.`;
-  return (await answersTo<keyof Answers>({ questions, proposed, check, missing }, known, question)) as Answers;
+  return (await answersTo<keyof Answers>(io, { questions, proposed, check, missing }, known)) as Answers;
 }
 
 /** Adds valid answers to the questions that have none yet, so that each answer can be checked alone. */

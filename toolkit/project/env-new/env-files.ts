@@ -42,11 +42,6 @@ export function writeEnvironment(input: EnvironmentInput, root: string): readonl
   return [file, indexFile];
 }
 
-/** Returns what a user should know about a new file that has `podLogs`. */
-export function podLogsNote(name: string): string {
-  return `The logs of all pods go to CloudWatch Logs, which AWS bills by the GB. Fluent Bit reads them on every node. To turn that off, remove podLogs from environments/${name}.ts.`;
-}
-
 function indexIn(root: string): string {
   if (existsSync(join(root, indexFile))) return readFileSync(join(root, indexFile), 'utf8');
   throw new UserError(

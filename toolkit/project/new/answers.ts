@@ -8,6 +8,7 @@ import { mistakesIn } from '../../../constructs/explain';
 import { accountId, text } from '../../../constructs/formats';
 import { UserError } from '../../../constructs/user-error';
 import { answersTo } from '../../input/questions';
+import type { Io } from '../../io';
 import { camelCase, isFreeIdentifier } from '../source-text';
 import { checkTenantName } from '../tenant-new/tenant-source';
 
@@ -53,17 +54,13 @@ const schema = z.object({
 });
 
 /**
- * Asks for the answers that are not given.
+ * Asks for the answers that are not given. Without a terminal, the proposals are used.
  *
- * @param question Asks a person. @default - the proposals are used
  * @throws UserError if a given answer is not valid.
  */
-export async function projectAnswers(
-  given: Partial<ProjectAnswers>,
-  question?: (text: string) => Promise<string>,
-): Promise<ProjectAnswers> {
+export async function projectAnswers(io: Io, given: Partial<ProjectAnswers>): Promise<ProjectAnswers> {
   const check = (answers: Partial<ProjectAnswers>) => void inputsFrom({ ...proposed, ...answers });
-  return { ...proposed, ...(await answersTo({ questions, proposed, check }, given, question)) };
+  return { ...proposed, ...(await answersTo(io, { questions, proposed, check }, given)) };
 }
 
 /**

@@ -2,25 +2,40 @@ import type { Environment } from '../../../config/environment';
 import type { Project } from '../../../config/project';
 import { listed, shown } from '../../../constructs/explain';
 import { UserError } from '../../../constructs/user-error';
-import { loadProject } from '../../../synth/load-project';
 import { environmentNamed } from '../../../synth/synthesize';
-import { counted } from '../../text';
+import type { Context } from '../../context';
 import { stacksWithoutFindings } from '../draft';
 import type { NewTenant } from './additions';
-import { checkFree, editsFor, effective, fileOf, instructions, withTenant, write } from './registration';
+import { checkFree, editsFor, effective, instructions, withTenant, write } from './registration';
 import { checkTenantName, type DatabaseKind, databaseKinds, tenantSource } from './tenant-source';
 
-interface TenantNewOptions {
+export interface TenantNewOptions {
+  readonly name: string;
   readonly env?: readonly string[];
   readonly database?: string | true;
   readonly databaseHost?: string;
 }
 
+export interface TenantNewResult {
+  readonly tenant: NewTenant;
+  /** The chosen environments, as they were before. */
+  readonly environments: readonly Environment[];
+  /** The source files that were written, relative to the project. The first has the class of the tenant. */
+  readonly files: readonly string[];
+  /** The generated files that have changed. */
+  readonly generated: readonly string[];
+  /** Instructions for the files that could not be changed safely. Empty if the tenant is in all chosen environments. */
+  readonly byHand: readonly string[];
+}
+
 /** Writes a tenant, and adds it to environments. Nothing is written unless their stacks have no findings. */
-export function createTenant(name: string, options: TenantNewOptions): void {
+export async function createTenant(
+  { project }: Pick<Context, 'project'>,
+  options: TenantNewOptions,
+): Promise<TenantNewResult> {
+  const { name } = options;
   checkTenantName(name);
-  const tenant = tenantFrom(name, options);
-  const project = loadProject();
+  const tenant = tenantFrom(options);
   const file = `tenants/${name}.ts`;
   checkFree(name, project);
   const chosen = chosenEnvironments(project, options.env);
@@ -37,18 +52,16 @@ export function createTenant(name: string, options: TenantNewOptions): void {
   const files = effective(new Map([...own, ...editsFor(tenant, chosen, project)]), name, intended, project.root);
   const generated = write(files, project.root);
 
-  console.log(`Wrote ${[...files.keys()].join(', ')}, and ${counted(generated.length, 'generated file')}.`);
-  const byHand = instructions(tenant, chosen, files);
-  if (byHand.length > 0) {
-    console.log(['\nThese files cannot be changed safely by a program. Add:', ...byHand].join('\n'));
-  } else
-    console.log(`${name} is a tenant of ${chosen.map((one) => one.name).join(', ')}. The stacks have no findings.`);
-  if (tenant.database && tenant.database.host === undefined)
-    console.log(`The host of ${name}-db is an example. Replace it in ${chosen.map(fileOf).join(', ')}.`);
-  console.log(`\nDeclare its secrets in ${file}. Then run npx strongroom check --write, and commit the files.`);
+  return {
+    tenant,
+    environments: chosen,
+    files: [...files.keys()],
+    generated,
+    byHand: instructions(tenant, chosen, files),
+  };
 }
 
-function tenantFrom(name: string, { database, databaseHost }: TenantNewOptions): NewTenant {
+function tenantFrom({ name, database, databaseHost }: TenantNewOptions): NewTenant {
   if (database === undefined && databaseHost === undefined) return { name };
   const kind = typeof database === 'string' ? database : 'postgres';
   if (!Object.hasOwn(databaseKinds, kind))

@@ -1,4 +1,3 @@
-// Strongroom is in no registry, and `npm ci --ignore-scripts` builds no Git dependency. So a project commits it as a tarball.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -8,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { extract, pack } from 'tar-stream';
 import { UserError } from '../../../constructs/user-error';
+import type { Caller } from '../../context';
 import type { Manifest } from './manifest';
 
 /** A version of Strongroom as a project keeps it. */
@@ -32,8 +32,8 @@ const compiledCommand = 'dist/cli/strongroom.js';
  * @param source A tarball, the folder of a clone or of an installed package, or a Git URL.
  * @throws UserError if the source is something else, or cannot be built.
  */
-export async function vendored(source: string): Promise<Vendored> {
-  const contents = await contentsOf(source);
+export async function vendored(caller: Caller, source: string): Promise<Vendored> {
+  const contents = await contentsOf(caller, source);
   // The scripts belong to the clone. npm would warn of `prepare` at each installation.
   const { scripts: _, ...manifest } = manifestIn(contents.get('package.json'), source);
   if (!contents.has(compiledCommand))
@@ -50,9 +50,9 @@ export async function vendored(source: string): Promise<Vendored> {
   return { path: `vendor/strongroom-${manifest.version}-${checksum}.tgz`, tarball: gzipSync(tar), manifest };
 }
 
-async function contentsOf(source: string): Promise<Contents> {
+async function contentsOf(caller: Caller, source: string): Promise<Contents> {
   const found = statSync(source, { throwIfNoEntry: false });
-  if (!found) return packedByNpm(gitUrl(source));
+  if (!found) return packedByNpm(caller, gitUrl(source));
   if (!found.isDirectory()) return inTarball(source);
   // npm runs the scripts of a folder, so it must be Strongroom's.
   const file = join(source, 'package.json');
@@ -61,7 +61,7 @@ async function contentsOf(source: string): Promise<Contents> {
   if (isInstalled) return new Map(filesBelow(source).map((path) => [path, readFileSync(join(source, path))]));
   if (!existsSync(join(source, 'node_modules')))
     throw new UserError(`${source} cannot be built without its packages. Run npm ci there first.`);
-  return packedByNpm(resolve(source));
+  return packedByNpm(caller, resolve(source));
 }
 
 /** npm would look up anything else in a registry, where the name strongroom is not ours. */
@@ -95,12 +95,13 @@ function filesBelow(root: string, folder = ''): readonly string[] {
     .flatMap((entry) => (entry.isDirectory() ? filesBelow(root, `${folder}${entry.name}/`) : folder + entry.name));
 }
 
-async function packedByNpm(source: string): Promise<Contents> {
-  console.error('Building Strongroom. That takes a minute or two.');
+async function packedByNpm({ identity, io }: Caller, source: string): Promise<Contents> {
+  io.info('Building Strongroom. That takes a minute or two.');
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-pack-'));
   try {
     const options = ['--ignore-scripts=false', '--loglevel=error', '--pack-destination', folder];
     const { status, error } = spawnSync('npm', ['pack', ...options, source], {
+      env: identity.variables,
       stdio: ['inherit', 'ignore', 'inherit'],
     });
     if (error) throw new UserError(`npm cannot be started (${error.message}). Install it, and add it to PATH.`);

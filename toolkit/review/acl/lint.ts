@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
-import { colour } from '../../../cli/terminal/colour';
 import { UserError } from '../../../constructs/user-error';
 import type { FindingOf } from '../../../constructs/vault/acl/finding';
 import { groupBy } from '../../../constructs/vault/acl/group-by';
 import { lintNames } from '../../../constructs/vault/acl/lint-names';
 import { review } from '../../../constructs/vault/acl/review';
-import { counted, paragraph, printable } from '../../text';
+import type { Caller } from '../../context';
+import { counted, printable } from '../../text';
 import {
   filesBelow,
   isFolder,
@@ -17,24 +17,33 @@ import {
 } from './policy-file';
 import { withPlace } from './request';
 
-interface LintOptions {
+export interface LintOptions {
+  /** Files and folders. */
+  readonly paths: readonly string[];
   readonly together?: boolean;
-  readonly json?: boolean;
 }
 
-interface FileFinding extends FindingOf<string> {
+export interface FileFinding extends FindingOf<string> {
   readonly file: string;
 }
 
-/** Reports every file that can be read. Exits with 1 if one cannot, else with 2 if there are findings. */
-export function lintFiles(paths: readonly string[], { together, json }: LintOptions): void {
+export interface LintResult {
+  /** The policy files that were read. */
+  readonly files: readonly string[];
+  readonly findings: readonly FileFinding[];
+  /** Number of inputs that could not be checked. `io` has received the reasons. */
+  readonly errors: number;
+}
+
+/** Lints every policy file that can be read. */
+export function lintFiles({ io }: Pick<Caller, 'io'>, { paths, together }: LintOptions): LintResult {
   let errors = 0;
   const attempt = <Item>(action: () => readonly Item[]): readonly Item[] => {
     try {
       return action();
     } catch (error) {
       if (!(error instanceof UserError || (error instanceof Error && 'syscall' in error))) throw error;
-      console.error(printable(error.message));
+      io.info(printable(error.message));
       errors += 1;
       return [];
     }
@@ -49,7 +58,7 @@ export function lintFiles(paths: readonly string[], { together, json }: LintOpti
       return [];
     }
     seen.add(resolve(file));
-    return [readPolicy(file, input)];
+    return [readPolicy(io, file, input)];
   };
   const readFolder = (folder: string): readonly PolicyFile[] => {
     const [files, before] = [filesBelow(folder), skipped.length];
@@ -62,14 +71,11 @@ export function lintFiles(paths: readonly string[], { together, json }: LintOpti
   const policies = paths.flatMap((path) => attempt(() => (isFolder(path) ? readFolder(path) : read(path, true))));
   if (skipped.length > 0) {
     const names = `${skipped.slice(0, 5).join(', ')}${skipped.length > 5 ? ', …' : ''}`;
-    console.error(printable(`Skipped ${counted(skipped.length, 'file')} without a path stanza: ${names}`));
+    io.info(printable(`Skipped ${counted(skipped.length, 'file')} without a path stanza: ${names}`));
   }
   const tokens = together ? [policies] : policies.map((policy) => [policy]);
   const findings = tokens.flatMap((token) => attempt(() => findingsOf(token)));
-  if (errors > 0 || findings.length > 0) process.exitCode = errors > 0 ? 1 : 2;
-  if (policies.length === 0) return;
-  if (json) console.log(JSON.stringify(findings, null, 2));
-  else console.log([...findings.flatMap(linesOf), summaryOf(policies.length, findings.length, errors)].join('\n'));
+  return { files: policies.map(({ file }) => file), findings, errors };
 }
 
 function findingsOf(token: readonly PolicyFile[]): readonly FileFinding[] {
@@ -89,15 +95,4 @@ function findingsOf(token: readonly PolicyFile[]): readonly FileFinding[] {
       .map((finding) => ({ ...finding, policy: name, file }))
       .sort((a, b) => (a.line ?? 0) - (b.line ?? 0)),
   );
-}
-
-function linesOf({ lint, file, path, line, message }: FileFinding): readonly string[] {
-  const place = printable(line ? `${file}:${line}:` : `${file}:`);
-  const head = [place, colour.yellow(lint), ...(path ? [printable(`"${path}"`)] : [])];
-  return [head.join(' '), ...paragraph('  ', printable(message))];
-}
-
-function summaryOf(files: number, findings: number, errors: number): string {
-  const verdict = (findings > 0 ? colour.red : colour.green)(counted(findings, 'finding'));
-  return [counted(files, 'file'), verdict, ...(errors > 0 ? [colour.red(counted(errors, 'error'))] : [])].join(', ');
 }

@@ -6,6 +6,7 @@ import { groupBy } from '../../../constructs/vault/acl/group-by';
 import { parseWith } from '../../../constructs/vault/acl/parse';
 import type { PolicyRule } from '../../../constructs/vault/acl/rule';
 import { encodingOf, type Input, type Limit, MiB, readFileInput, textOf } from '../../input/read-input';
+import type { Io } from '../../io';
 import { printable } from '../../text';
 import { checkJson, withPlace } from './request';
 
@@ -43,7 +44,7 @@ export function readPolicyInput(file: string): Input {
 }
 
 /** The name of a policy is the name of its file, without the extension. */
-export function readPolicy(file: string, input: Input = readPolicyInput(file)): PolicyFile {
+export function readPolicy(io: Io, file: string, input: Input = readPolicyInput(file)): PolicyFile {
   const encoding = encodingOf(input.bytes);
   const text = textOf(input);
   if (encoding !== 'UTF-8')
@@ -53,9 +54,7 @@ export function readPolicy(file: string, input: Input = readPolicyInput(file)): 
   if (text === '') throw new UserError(`${input.name} is empty, and Vault refuses an empty policy. Add a rule.`);
   const inner = withPlace(`${file}, `, () => policyInBody(text));
   if (inner !== undefined)
-    console.error(
-      printable(`${file} is the body of an API call. Line numbers refer to the text in its field "policy".`),
-    );
+    io.info(printable(`${file} is the body of an API call. Line numbers refer to the text in its field "policy".`));
   return { name: basename(file, extname(file)), file, ...withPlace(`${file}, `, () => parsePolicy(inner ?? text)) };
 }
 

@@ -10,6 +10,7 @@ import { kubernetesVersions } from '../../../../config/versions';
 import { synthesize } from '../../../../synth/synthesize';
 import { completed } from '../../../../toolkit/project/env-new/env-answers';
 import { environmentSource, exampleMark } from '../../../../toolkit/project/source-text';
+import { FakeIo } from '../../../context';
 import { example } from '../../../example/project';
 import { smallEnvironment } from '../../../stacks/small-project';
 
@@ -26,7 +27,7 @@ test.each([
 ])(
   'the file of a %s environment with %s logins is valid beside all others, and its stacks have no findings',
   async (size, logins) => {
-    const { input } = newEnvironment(await completed({ ...given, size, logins }, example), example);
+    const { input } = newEnvironment(await completed(new FakeIo(), { ...given, size, logins }, example), example);
     const written = new Function(`return ${environmentSource(input).split('fresh = ')[1]!.split(' satisfies')[0]}`)();
     expect(written.sharesWith).toBeUndefined();
     expect(written.cluster.kubernetesVersion).toBe(kubernetesVersions.at(-1));
@@ -42,28 +43,21 @@ test.each([
 );
 
 test('a person answers nine questions at most, and a wrong answer is asked for again', async () => {
-  const asked: string[] = [];
   const answers = ['Fresh', 'dev', 'fresh', '4444', given.account, '', '', 'huge', '', '', holders, 'on-call', '42'];
-  const refused = jest.spyOn(console, 'error').mockImplementation(() => {});
-  try {
-    const result = await completed({}, example, async (question) => {
-      asked.push(question);
-      return answers.shift()!;
-    });
-    expect(result).toMatchObject({ ...given, size: 'small', logins: 'sso', costCentre: '42' });
-    expect(new Set(asked).size).toBeLessThanOrEqual(9);
-    expect(refused).toHaveBeenCalledTimes(4);
-  } finally {
-    refused.mockRestore();
-  }
+  const io = new FakeIo(answers);
+  expect(await completed(io, {}, example)).toMatchObject({ ...given, size: 'small', logins: 'sso', costCentre: '42' });
+  expect(new Set(io.questions).size).toBeLessThanOrEqual(9);
+  expect(io.messages).toHaveLength(4);
 });
 
 test('options are not refused for the proposal of a question that is still to come', async () => {
   const options = { name: 'fresh', account: given.account, threshold: '6', recoveryRegion: 'ap-southeast-1' };
-  const answers = await completed(options, example, async (question) => {
+  const io = new FakeIo([], true);
+  io.ask = async (question) => {
     if (question.startsWith('Holders')) return 'a,b,c,d,e,f,g';
     return question.startsWith('Region') ? 'eu-central-1' : '';
-  });
+  };
+  const answers = await completed(io, options, example);
   expect(newEnvironment(answers, example).input).toMatchObject({
     recovery: { threshold: 6 },
     seal: { recoveryRegion: 'ap-southeast-1' },
@@ -71,13 +65,13 @@ test('options are not refused for the proposal of a question that is still to co
 });
 
 test('without a terminal, an answer that has no proposal is required', async () => {
-  await expect(completed({ name: 'fresh' }, example)).rejects.toThrow('Give it as --account');
+  await expect(completed(new FakeIo(), { name: 'fresh' }, example)).rejects.toThrow('Give it as --account');
 });
 
 test.each(['small', 'medium', 'production'])(
   'with an account, the proposals are enough for a %s environment; its example values are for preflight to report',
   async (size) => {
-    const answers = await completed({ name: 'fresh', account: given.account, size }, example);
+    const answers = await completed(new FakeIo(), { name: 'fresh', account: given.account, size }, example);
     const { environment } = newEnvironment(answers, example);
     const places = placeholdersIn(environment, example.organization).map(({ place }) => place);
     expect(places.filter((place) => place.includes('recovery.holders'))).toHaveLength(5);
@@ -88,9 +82,14 @@ test.each(['small', 'medium', 'production'])(
 );
 
 test('with an account, the proposals are enough for a second new environment too', async () => {
-  const { environment } = newEnvironment(await completed({ name: 'qa', account: given.account }, example), example);
+  const { environment } = newEnvironment(
+    await completed(new FakeIo(), { name: 'qa', account: given.account }, example),
+    example,
+  );
   const project = { ...example, environments: [...example.environments, environment] };
-  expect(await completed({ name: 'uat', account: '987654321097' }, project)).toMatchObject({ name: 'uat' });
+  expect(await completed(new FakeIo(), { name: 'uat', account: '987654321097' }, project)).toMatchObject({
+    name: 'uat',
+  });
 });
 
 test('in a subfolder of a project, env new and synth write into its root: formatted files, and the generated ones', () => {
@@ -131,7 +130,7 @@ test('in a subfolder of a project, env new and synth write into its root: format
 
     const second = ['acme-dev', '--from', 'answers.yaml', '--account', '987654321099'];
     expect(run(...second).stderr).toBe(
-      "holders: also in use by 'acme-prod'. The same holder could help to take over both.\nUse others, or confirm it with --yes.\n",
+      "holders: also in use by 'acme-prod'. The same holder could help to take over both.\nNothing was written. Use others, or confirm it with --yes.\n",
     );
     expect(run(...second, '--recovery-region', 'eu-west-1', '--yes').stdout).not.toContain('no recovery region');
     expect(read('environments/acme-dev.ts')).toContain("sharesWith: { 'acme-prod': ['holders'] }");

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { caller } from '../../../../cli/caller';
 import { placeholdersIn } from '../../../../config/placeholders';
 import { kubernetesVersions } from '../../../../config/versions';
 import { UserError } from '../../../../constructs/user-error';
@@ -10,6 +11,7 @@ import { createProject } from '../../../../toolkit/project/new/new';
 import { exampleMark } from '../../../../toolkit/project/source-text';
 import { writeAll } from '../../../../toolkit/project/write-all';
 import { contentsOf, emptyFolder, linkPackages, packed, runNew } from '../../../cli/new-project';
+import { FakeIo } from '../../../context';
 
 const acme = {
   ...{ env: 'acme-prod', account: '987654321098', region: 'eu-central-1', costCentre: 'cc-42' },
@@ -141,7 +143,8 @@ test.each([
 
 test('if Strongroom cannot be packed, or a file cannot be written, nothing stays', async () => {
   const root = emptyFolder();
-  await expect(createProject(root, {}, () => Promise.reject(new UserError('no npm')))).rejects.toThrow('no npm');
+  const pack = () => Promise.reject(new UserError('no npm'));
+  await expect(createProject({ ...caller(), io: new FakeIo() }, { folder: root, pack })).rejects.toThrow('no npm');
   writeFileSync(join(root, 'tenants'), 'a file');
   await expect(runNew(root)).rejects.toThrow('Nothing was changed');
   expect(contentsOf(root)).toEqual({ tenants: 'a file' });
@@ -149,10 +152,9 @@ test('if Strongroom cannot be packed, or a file cannot be written, nothing stays
 
 test('a person is asked only for what is not given, and again after a mistake', async () => {
   const typed = ['', '12', acme.account, 'acme/platform', '812345678', '', '', 'cc-1'];
-  const refused = jest.spyOn(console, 'error').mockImplementation(() => {});
-  const answers = await projectAnswers({ region: 'eu-central-1' }, async () => typed.shift()!);
-  expect(refused).toHaveBeenCalledTimes(1);
-  refused.mockRestore();
+  const io = new FakeIo(typed);
+  const answers = await projectAnswers(io, { region: 'eu-central-1' });
+  expect(io.messages).toHaveLength(1);
   expect(typed).toEqual([]);
   expect(answers).toMatchObject({ name: 'dev', account: acme.account, region: 'eu-central-1', costCentre: 'cc-1' });
 });

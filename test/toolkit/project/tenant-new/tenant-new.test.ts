@@ -1,9 +1,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { tenantNewCommand } from '../../../../cli/project/tenant-new';
 import { readEnvironments } from '../../../../config/project';
 import { inFolder } from '../../../../synth/load-project';
 import { fieldsWithTenant, sourceWithTenant } from '../../../../toolkit/project/tenant-new/additions';
-import { createTenant } from '../../../../toolkit/project/tenant-new/tenant-new';
 import { classOf } from '../../../../toolkit/project/tenant-new/tenant-source';
 import { contentsOf, emptyFolder, linkPackages, printedBy, runNew } from '../../../cli/new-project';
 import { example } from '../../../example/project';
@@ -20,8 +20,8 @@ function project(file?: string, change = (text: string) => text): string {
   return root;
 }
 
-const run = (root: string, ...args: Parameters<typeof createTenant>) =>
-  printedBy(() => inFolder(join(root, 'tenants'), () => createTenant(...args)));
+const run = (root: string, ...args: Parameters<typeof tenantNewCommand>) =>
+  printedBy(() => inFolder(join(root, 'tenants'), () => tenantNewCommand(...args)));
 
 test.each([
   [true, 5432],

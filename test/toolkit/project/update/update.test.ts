@@ -2,11 +2,15 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { caller } from '../../../../cli/caller';
 import { followingVersions } from '../../../../toolkit/project/update/manifest';
 import { vendored } from '../../../../toolkit/project/update/vendor';
 import { writeAll } from '../../../../toolkit/project/write-all';
 import { contentsOf, emptyFolder } from '../../../cli/new-project';
 import { runProgram } from '../../../cli/run-program';
+import { FakeIo } from '../../../context';
+
+const quiet = () => ({ ...caller(), io: new FakeIo() });
 
 /** Returns the folder of a built package without dependencies, whose command writes its version or fails. */
 function built(version: string, { fails = false, ...manifest }: Record<string, unknown> = {}): string {
@@ -29,12 +33,12 @@ function tarballOf(folder: string): string {
 
 test('the name in vendor/ depends on the files, and not on what they were packed from', async () => {
   const folder = built('1.0.0');
-  const { path } = await vendored(tarballOf(folder));
+  const { path } = await vendored(quiet(), tarballOf(folder));
   expect(path).toMatch(/^vendor\/strongroom-1\.0\.0-[\da-f]{8}\.tgz$/);
   writeAll(folder, new Map([['node_modules/other/index.js', '']]));
-  expect((await vendored(folder)).path).toBe(path);
+  expect((await vendored(quiet(), folder)).path).toBe(path);
   writeFileSync(join(folder, 'dist/cli/strongroom.js'), '// changed');
-  expect((await vendored(folder)).path).not.toBe(path);
+  expect((await vendored(quiet(), folder)).path).not.toBe(path);
 });
 
 test('a clone and its Git URL are built by npm, and give the same file', async () => {
@@ -43,11 +47,11 @@ test('a clone and its Git URL are built by npm, and give the same file', async (
   writeAll(clone, new Map(Object.entries({ 'index.ts': '', 'build.js': build })));
   const git = 'git init -q && git add -A && git -c user.name=ann -c user.email=ann@acme.test commit -qm first';
   execFileSync('sh', ['-c', git], { cwd: clone });
-  await expect(vendored(clone)).rejects.toThrow('Run npm ci there first.');
+  await expect(vendored(quiet(), clone)).rejects.toThrow('Run npm ci there first.');
   mkdirSync(join(clone, 'node_modules'));
-  const { path, tarball } = await vendored(clone);
+  const { path, tarball } = await vendored(quiet(), clone);
   expect(String(gunzipSync(tarball))).toContain('// built');
-  expect((await vendored(`git+file://${clone}`)).path).toBe(path);
+  expect((await vendored(quiet(), `git+file://${clone}`)).path).toBe(path);
 });
 
 test.each([
@@ -58,7 +62,7 @@ test.each([
   ['an empty folder', emptyFolder, 'is not Strongroom'],
   ['another file', () => __filename, 'is not a complete tarball'],
 ])('%s is refused', async (_, source, message) => {
-  await expect(vendored(source())).rejects.toThrow(message);
+  await expect(vendored(quiet(), source())).rejects.toThrow(message);
 });
 
 test('packages follow the tested versions, unless the project has chosen a newer peer or another tool', () => {
@@ -93,7 +97,7 @@ describe('in a project', () => {
   const inVendor = () => Object.keys(contentsOf(join(root, 'vendor')));
 
   beforeAll(async () => {
-    const { path, tarball } = await vendored(built('1.0.0'));
+    const { path, tarball } = await vendored(quiet(), built('1.0.0'));
     const manifest = JSON.stringify({ name: 'acme', dependencies: { strongroom: `file:${path}` } });
     writeAll(root, new Map(Object.entries({ [path]: tarball, 'package.json': manifest, 'strongroom.config.ts': '' })));
   });

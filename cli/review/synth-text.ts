@@ -1,9 +1,9 @@
-import { builtInWaivers } from '../../../checks/guardrails/built-in-waivers';
-import { colour } from '../../../cli/terminal/colour';
-import type { Waiver } from '../../../config/waiver';
-import { counted, paragraph, table } from '../../text';
-import { referenceRegion } from './monthly-cost';
-import type { Outcome } from './report';
+import { builtInWaivers } from '../../checks/guardrails/built-in-waivers';
+import type { Waiver } from '../../config/waiver';
+import { referenceRegion } from '../../toolkit/review/synth/monthly-cost';
+import type { Outcome } from '../../toolkit/review/synth/report';
+import { counted, paragraph, table } from '../../toolkit/text';
+import { colour } from '../terminal/colour';
 
 /** The summary shows no more, so that it fits one screen. */
 const MOST_WARNINGS = 2;
