@@ -6,7 +6,7 @@ import { UserError } from '../../constructs/user-error';
 import { vaultAddressVariable } from '../../stacks/names';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { isLiteral } from '../../synth/terraform-json';
-import { Identity, type Variables } from '../identity';
+import type { Identity, Variables } from '../identity';
 import { type Health, VaultClient } from './vault';
 import { skipsVerification, vaultTls } from './vault-tls';
 
@@ -154,15 +154,4 @@ function checkAddress(given: string): string {
   throw new UserError(
     `VAULT_ADDR: '${given}' is not allowed. Use https://<host>:<port>. Plain HTTP is allowed for this machine only.`,
   );
-}
-
-// For operations that do not take a context yet.
-export type VaultVariables = Variables;
-export const connect = (stacks: VaultTarget['stacks'], variables: Variables = process.env) =>
-  connectToVault({ stacks, identity: new Identity(variables) });
-export const reach = (stacks: VaultTarget['stacks'], variables: Variables = process.env) =>
-  vaultClient({ stacks, identity: new Identity(variables) });
-export function locate(stacks: VaultTarget['stacks'], variables: Variables = process.env) {
-  const identity = new Identity(variables);
-  return { address: reach(stacks, variables).address, ca: vaultTls(identity).ca, token: givenToken(identity) };
 }
