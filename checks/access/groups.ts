@@ -68,7 +68,7 @@ export function nodesOf(stacks: readonly SynthesizedStack[]): readonly Node[] {
       for (const { config } of stack.resources(`vault_identity_${kind}`)) {
         const node = nodeOf(kind, config['name']);
         for (const policy of policiesIn(config, references)) node.policies.add(policy);
-        for (const memberKind of ['group', 'entity']) {
+        for (const memberKind of ['group', 'entity'] as const) {
           for (const id of [config[`member_${memberKind}_ids`] ?? []].flat()) nodeOf(memberKind, id).parents.add(node);
         }
       }
