@@ -1,6 +1,6 @@
 import type { Acl, MergedRule } from '../../constructs/vault/acl/acl';
 import { meet } from '../../constructs/vault/acl/overlap';
-import { type Pattern, patternOf } from '../../constructs/vault/acl/pattern';
+import { matches, type Pattern, patternOf } from '../../constructs/vault/acl/pattern';
 import { PatternIndex } from '../../constructs/vault/acl/pattern-index';
 import { needsSudo } from '../../constructs/vault/acl/sudo-paths';
 import { type Edge, edgesOf } from './edges';
@@ -38,7 +38,7 @@ export class Escalations {
     const found = new Map<string, { readonly paths: Set<string>; readonly mounts: Set<string> }>();
     for (const rule of acl.rules) {
       for (const edge of this.edges.near(rule.pattern)) {
-        const path = meet(edge.pattern, rule.pattern);
+        const path = generalPath(edge.pattern, rule.pattern);
         const by = path && this.allowing(acl, edge, path);
         if (!by) continue;
         const escalation = found.get(edge.power) ?? { paths: new Set(), mounts: new Set() };
@@ -53,9 +53,9 @@ export class Escalations {
   }
 
   private allowing(acl: Acl, edge: MountEdge, path: string): MergedRule | undefined {
-    // Tuning does not replace a mount.
-    if (path.endsWith('/tune')) return undefined;
     const local = edge.mount.type === 'pki' ? path : path.slice(edge.mount.namespace?.length);
+    // Tuning does not replace a mount.
+    if (/^sys\/(mounts|auth)\/.+\/tune$/.test(local)) return undefined;
     for (const op of edge.ops) {
       const { by, sudo, because } = acl.decide({ path, op });
       const granted = by && because !== 'deny' && because !== 'capability missing';
@@ -63,4 +63,19 @@ export class Escalations {
     }
     return undefined;
   }
+}
+
+/** A name that no rule contains. */
+const unusedName = '\0';
+
+/** Returns a path that both patterns match, with an unused name for each wildcard. A rule that denies only some names does not match it. */
+function generalPath(a: Pattern, b: Pattern): string | undefined {
+  const segments = meet(a, b)?.split('/');
+  if (!segments) return undefined;
+  for (const [index, segment] of segments.entries()) {
+    const fits = (name: string): boolean =>
+      [a, b].every((pattern) => matches(pattern, segments.with(index, name).join('/')));
+    segments[index] = [unusedName, segment + unusedName].find(fits) ?? segment;
+  }
+  return segments.join('/');
 }

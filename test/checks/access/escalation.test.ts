@@ -1,5 +1,9 @@
+import { Escalations } from '../../../checks/access/escalation';
 import { accessReport } from '../../../checks/access/report';
-import { inside, type Rules } from './sample-stacks';
+import { Acl } from '../../../constructs/vault/acl/acl';
+import { parse } from '../../../constructs/vault/acl/parse';
+import { withEngineDefaults } from '../../../constructs/vault/internal/kinds/defaults';
+import { hcl, inside, type Rules } from './sample-stacks';
 
 const mounts = {
   vault_mount: [
@@ -16,7 +20,7 @@ const mounts = {
   ],
 };
 
-function powers(rules: Rules): Readonly<Record<string, readonly string[]>> {
+function powers(rules: Rules | string): Readonly<Record<string, readonly string[]>> {
   const { principals } = accessReport('prod', [inside({ it: rules }, mounts)]);
   const { escalations } = principals.find(({ name }) => name === 'it')!;
   return Object.fromEntries(escalations.map(({ power, paths }) => [power, paths]));
@@ -26,6 +30,7 @@ test('the use of granted secrets is not an escalation', () => {
   expect(
     powers({
       'kv/data/*': 'create read update patch delete list',
+      'kv/roles/app': 'update',
       'shop/db/creds/app': 'read',
       'pki/issue/app': 'update',
       'shop/transit/encrypt/app': 'update',
@@ -81,4 +86,93 @@ test('a wildcard in the mount path matches all mounts', () => {
     "run any statement as Vault's database user": ['+/db/roles/*'],
   });
   expect(Object.keys(powers({ '*': 'create read update sudo' })).length).toBeGreaterThan(20);
+});
+
+const writesPolicies = 'write policies, and so grant itself any access';
+
+test.each(['min_wrapping_ttl = "1m"', 'max_wrapping_ttl = "1h"', 'required_parameters = ["policy"]'])(
+  '%s does not hide an escalation',
+  (limit) => {
+    const policy = `path "sys/policies/acl/*" {\n  capabilities = ["update"]\n  ${limit}\n}`;
+    expect(powers(policy)).toEqual({ [writesPolicies]: ['sys/policies/acl/*'] });
+  },
+);
+
+test.each([
+  ['sys/policies/acl/team*', 'sys/policies/acl/team'],
+  ['sys/policies/acl/*', 'sys/policies/acl/a*'],
+  ['auth/kubernetes/role/+', 'auth/kubernetes/role/anything'],
+  ['auth/kubernetes/role/team*', 'auth/kubernetes/role/team'],
+  ['auth/ci/role/+/secret-id', 'auth/ci/role/a*'],
+])('a rule %s is an escalation, even if %s is denied', (path, denied) => {
+  expect(Object.values(powers({ [path]: 'update', [denied]: 'deny' }))).toContainEqual([path]);
+});
+
+test.each([
+  'sys/policies/acl/tune',
+  'auth/kubernetes/role/tune',
+  'sys/mounts/tune',
+  'sys/policies/acl/shop/app',
+  'sys/mounts/shop/eu/*',
+  'sys/auth/shop/eu/jwt',
+  'sys/audit/shop/eu/file',
+  'sys/raw/sys/policy/*',
+])('the name in %s does not hide an escalation', (path) => {
+  expect(Object.values(powers({ [path]: 'update sudo' }))).toEqual([[path]]);
+});
+
+test.each(['sys/mounts/+/tune', 'sys/mounts/shop/db/tune', 'sys/auth/ci/tune'])(
+  'tuning with %s is not an escalation',
+  (path) => {
+    expect(powers({ [path]: 'update sudo' })).toEqual({});
+  },
+);
+
+const aclOf = (rules: Rules) => new Acl([{ name: 'it', rules: parse(hcl(rules)).rules }]);
+
+test.each(['team/sys/auth/jwt', 'team/pki/root/sign-self-issued'])(
+  '%s in a namespace is an escalation only with sudo',
+  (path) => {
+    const namespace = 'team/';
+    const escalations = new Escalations(
+      [
+        { path: 'team/sys', type: 'system', namespace },
+        { path: 'team/pki', type: 'pki', namespace },
+      ],
+      ['team/pki'],
+    );
+    expect(escalations.of(aclOf({ [path]: 'update' }))).toEqual([]);
+    expect(escalations.of(aclOf({ [path]: 'update sudo' }))).toMatchObject([{ paths: [path] }]);
+  },
+);
+
+test('escalations, their rules and their mounts are sorted, also for types without a description', () => {
+  const escalations = new Escalations(
+    ['b', 'a', 'auth/c'].map((path) => ({ path, type: 'plugin' })),
+    [],
+  );
+  const rules = {
+    'b/roles/app': 'create',
+    'auth/c/config': 'update',
+    'auth/c/users/ann': 'create',
+    'a/config': 'update',
+  };
+  expect(escalations.of(aclOf(rules))).toMatchObject([
+    { power: expect.stringMatching(/^attach policies/), mounts: ['auth/c'] },
+    {
+      power: expect.stringMatching(/^configure a secrets engine/),
+      paths: ['a/config', 'b/roles/app'],
+      mounts: ['a', 'b'],
+    },
+    { power: expect.stringMatching(/^replace the identity provider/), mounts: ['auth/c'] },
+  ]);
+});
+
+test('by default, writing a named object of a described engine is an escalation', () => {
+  const resources = { set: { path: 'sets', name: 'name' }, status: { path: 'status' }, other: { name: 'name' } };
+  const { escalations } = withEngineDefaults({ type: 'plugin', resources });
+  const paths = Object.values(escalations)
+    .flat()
+    .map(({ path }) => path);
+  expect(paths).toEqual(['config', 'config/+', 'role/+', 'roles/+', 'static-roles/+', 'sets/+']);
 });
