@@ -21,6 +21,12 @@ function isSame(now: ResourceChange, reviewed: ResourceChange | undefined): bool
   // Terraform replaces a resource whose creation failed.
   const again = now.action_reason === 'replace_because_tainted' && old.actions.join() === 'create';
   if (!again && change.actions.join() !== old.actions.join()) return false;
+  // A value that a new resource no longer gets is not among its changed attributes.
+  if (
+    change.actions.includes('create') &&
+    !isExpected([change.after, change.after_unknown], [old.after, old.after_unknown])
+  )
+    return false;
   return changedAttributes(now).every(
     (name) =>
       (again || isDeepStrictEqual(change.before?.[name], old.before?.[name])) &&
@@ -37,7 +43,7 @@ function isExpected([now, nowUnknown]: Marked, [reviewed, unknown]: Marked): boo
   if (nowUnknown === true) return false;
   if (!isComposite(now) || !isComposite(reviewed)) return isDeepStrictEqual(now ?? null, reviewed ?? null);
   const part = (marks: unknown, key: string) => (isComposite(marks) ? marks[key] : undefined);
-  const keys = new Set([now, reviewed, unknown].flatMap((one) => (isComposite(one) ? Object.keys(one) : [])));
+  const keys = new Set([now, nowUnknown, reviewed].flatMap((one) => (isComposite(one) ? Object.keys(one) : [])));
   return [...keys].every((key) => isExpected([now[key], part(nowUnknown, key)], [reviewed[key], part(unknown, key)]));
 }
 

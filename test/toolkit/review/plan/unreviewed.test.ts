@@ -40,3 +40,33 @@ test.each([
   expect(names(plan(change('vpc', now)), reviewed)).toEqual(['vpc']);
   expect(names(reviewed, reviewed)).toEqual([]);
 });
+
+test.each([
+  ['a known value that becomes unknown', { key: 'a' }, {}, { key: true }],
+  ['an unset value that becomes unknown', { key: null }, {}, { key: true }],
+  ['a new entry with an unknown value', { tags: {} }, { tags: {} }, { tags: { owner: true } }],
+  ['a value that is no longer set', { key: 'a' }, { key: null }, {}],
+  ['a block that is no longer set', { rule: { to: { port: 443 } } }, { rule: { to: null } }, {}],
+  ['a new block', { rule: null }, { rule: { port: 22 } }, {}],
+  ['a longer list', { ports: [443] }, { ports: [443, 22] }, {}],
+  ['a shorter list', { ports: [443, 22] }, { ports: [443] }, {}],
+])('in a new resource, %s was not reviewed', (_, reviewed, now, unknown) => {
+  expect(names(plan(create('vpc', now, unknown)), plan(create('vpc', reviewed)))).toEqual(['vpc']);
+});
+
+test('a resource that the reviewed plan lacks needs a review, unless it is unchanged or only read', () => {
+  const all = ['no-op', 'read', 'create', 'update', 'delete'].map((action) => change(action, { actions: [action] }));
+  expect(names(plan(...all), {})).toEqual(['create', 'update', 'delete']);
+});
+
+test.each(['create', 'update'])('a replacement was not reviewed as %s with the same values', (action) => {
+  expect(
+    names(plan(change('vpc', { actions: ['delete', 'create'] })), plan(change('vpc', { actions: [action] }))),
+  ).toEqual(['vpc']);
+});
+
+test('the rest of an update was reviewed, whatever the attributes are that it keeps', () => {
+  const update = (version: number) =>
+    plan(change('vpc', { before: { size: 1, version }, after: { size: 2, version } }));
+  expect(names(update(2), update(1))).toEqual([]);
+});
