@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import { buffer, text } from 'node:stream/consumers';
 import { listen } from '../../region/listen';
 
@@ -33,10 +34,12 @@ export function ec2Answer(list: string, items: readonly string[]): AwsAnswer {
 export async function awsStub(answers: () => AwsAnswers) {
   /** Bodies of all requests. */
   const requests: string[] = [];
+  const headers: IncomingHttpHeaders[] = [];
   const { server, url, stop } = await listen();
   server.on('request', async (request, response) => {
     const sent = await text(request);
     requests.push(sent);
+    headers.push(request.headers);
     const target = String(request.headers['x-amz-target'] ?? '').split('.')[1];
     const action = /Action=(\w+)/.exec(sent)?.[1];
     const { pathname, searchParams } = new URL(request.url!, 'http://127.0.0.1');
@@ -49,7 +52,7 @@ export async function awsStub(answers: () => AwsAnswers) {
     response.writeHead(status, { 'content-type': 'text/xml' });
     response.end(typeof body === 'string' ? body : JSON.stringify(body));
   });
-  return { url, requests, stop };
+  return { url, requests, headers, stop };
 }
 
 interface StubbedObject {

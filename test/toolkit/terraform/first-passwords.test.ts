@@ -4,13 +4,15 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { emulatedAccount } from '../../../bench/emulated-account';
 import { caller } from '../../../cli/caller';
+import { missingPassword } from '../../../constructs/vault/engines/database-throw-away-password';
 import { authority, sign } from '../../../region/authority';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { logFolder } from '../../../toolkit/ambient';
 import { findPostgres, Postgres } from '../../../toolkit/dev/servers/postgres';
+import { Identity } from '../../../toolkit/identity';
 import { pipelines } from '../../../toolkit/project/generated/pipelines';
 import { filesAt } from '../../../toolkit/project/generated/stale-files';
-import { requireSecrets, secretVariables } from '../../../toolkit/terraform/first-passwords';
+import { placeholders, requireSecrets, secretVariables } from '../../../toolkit/terraform/first-passwords';
 import { synthesizeAll } from '../../all-stacks';
 import { runProgram, SECRET } from '../../cli/run-program';
 import { restoreAfterEach, testUnless } from '../../conditions';
@@ -19,6 +21,7 @@ import { startDevVault } from '../../servers/dev-vault';
 import { awsVariables } from '../../servers/moto';
 import { freePort } from '../../servers/port';
 import { config, Folder, smallProject } from '../review/check/small-project';
+import { stackNamed } from '../review/plan/plans';
 
 restoreAfterEach();
 
@@ -69,6 +72,49 @@ describe('a plan of a tenant', () => {
     );
     expect(withPassword('another')).not.toThrow();
     expect(secretVariables([stackOf('local-tenant-ecommerce')])).not.toContain('TF_VAR_ecommerce_redis_password');
+  });
+});
+
+describe('a stack with several variables', () => {
+  const secret = { ephemeral: true, default: null };
+  const use = (name: string) => `\${var.${name}}`;
+  const variable = {
+    token: secret,
+    key: secret,
+    login: secret,
+    plain: { default: null },
+    optional: { ...secret, default: 'a' },
+    first: { default: missingPassword },
+  };
+  const app = {
+    data_wo: { token: use('token'), plain: use('plain'), optional: use('optional') },
+    users: [{ name: null }, { key_wo: use('key') }],
+    login: use('login'),
+    password: use('first'),
+  };
+  const stack = stackNamed('shop', { json: { variable, resource: { any: { app } } } });
+  const before = { data_wo_revision: 1, users: [{}, { key_wo_version: 1 }], password: missingPassword };
+  const check = (action: string, changed: object | null) => () => {
+    const change = { actions: [action], before, after: changed && { ...before, ...changed }, after_unknown: {} };
+    const resource_changes = ['any.other', 'any.app[0]'].map((address) => ({ address, type: 'any', change }));
+    requireSecrets(new Identity({}), stack, { resource_changes });
+  };
+
+  test('has a secret for each write-only argument whose variable is ephemeral and has no default', () => {
+    expect(secretVariables([stack])).toEqual(['TF_VAR_key', 'TF_VAR_token']);
+  });
+
+  test('gets a placeholder only for a missing secret', () => {
+    expect(placeholders(new Identity({ TF_VAR_key: SECRET, TF_VAR_token: '' }), [stack])).toEqual({
+      TF_VAR_token: missingPassword,
+    });
+  });
+
+  test('needs only the secret whose number changes', () => {
+    expect(check('update', { data_wo_revision: 2 })).toThrow('no value in TF_VAR_token.');
+    expect(check('update', { users: [{}, { key_wo_version: 2 }] })).toThrow('no value in TF_VAR_key.');
+    expect(check('update', { name: 'other' })).not.toThrow();
+    expect(check('delete', null)).not.toThrow();
   });
 });
 

@@ -149,6 +149,16 @@ test.each<[Step]>([['prove'], ['revoke']])(
   },
 );
 
+test.each(['root-1', 'login'])('the token %s revokes all root tokens, and no other token', async (token) => {
+  await killedBefore('revoke');
+  vault.tokens.set('login', { accessor: 'a', policies: ['security'] });
+  vault.tokens.set('app', { accessor: 'b', policies: ['shop'] });
+  vault.tokens.set('root-2', { accessor: 'accessor-2', policies: ['root'] });
+  expect(await hold({ token })).toMatchObject({ clusterId: 'c1', rootAccessor: 'accessor-1' });
+  expect([...vault.tokens.keys()]).toEqual(['login', 'app']);
+  expect(done).not.toContain('prove');
+});
+
 test('a login that cannot list tokens does not end the ceremony', async () => {
   await killedBefore('revoke');
   vault.tokens.set('login', { accessor: 'a', policies: ['ci-apply'] });

@@ -59,6 +59,7 @@ export class FakeVault extends VaultClient {
           return refuse(403, 'permission denied');
         return answer({ keys: [...[...this.tokens.values()].map((one) => one.accessor), 'revoked'] });
       case 'POST auth/token/lookup-accessor':
+        if (!own) return refuse(403, 'permission denied');
         return found ? answer(found) : refuse(403, 'invalid accessor');
       case 'POST auth/token/revoke-accessor':
         this.tokens.delete(named ?? '');

@@ -1,6 +1,12 @@
 import { type Answer, type CallOptions, type Method, VaultClient } from '../../../../toolkit/clients/vault';
-import { lookUpAccessor, RootGeneration, revokeRootToken } from '../../../../toolkit/operate/root/root-token';
-import { generatesRoot, ShareAttempt } from '../../../../toolkit/operate/root/share-attempt';
+import {
+  lookUpAccessor,
+  lookUpSelf,
+  RootGeneration,
+  revokeAllRootTokens,
+  revokeRootToken,
+} from '../../../../toolkit/operate/root/root-token';
+import { generatesRoot, ShareAttempt, verifiesNewShares } from '../../../../toolkit/operate/root/share-attempt';
 import { type Reply, vaultStub } from '../../../cli/vault-stub';
 
 const OTP = 'o'.repeat(28);
@@ -105,6 +111,7 @@ test('a holder who gives the last share elsewhere gets an encoded token, which o
 test.each([
   ['another text', 'eW91cnM='],
   ['the encoded token of another attempt', Buffer.from('\n'.repeat(28)).toString('base64')],
+  ['a token that is cut off', encode(TOKEN.slice(0, -3))],
   ['a token with another prefix', encode(`abc.${'T'.repeat(24)}`)],
 ])('%s is not decoded', async (_, encoded) => {
   const generation = await RootGeneration.begin(vault);
@@ -216,4 +223,71 @@ test.each<[vault: string, answer: Reply]>([
   expect(await lookUpAccessor(stub.vault, 'gone')).toBeUndefined();
   replies = { 'POST auth/token/lookup-accessor': { status: 403, error: 'permission denied' } };
   await expect(lookUpAccessor(stub.vault, 'gone')).rejects.toThrow('403 permission denied');
+});
+
+/** A Vault with fixed answers. Unlike a real client, it does not retry after a server error. */
+function answering(answer: (path: string, options?: CallOptions) => Answer) {
+  vault.call = async (_, path, options) => answer(path, options);
+  return vault;
+}
+
+test.each([400, 404, 429, 500, 503])('the status %d does not prove that a root token is revoked', async (status) => {
+  const failing = answering((path) => ({ status: path.endsWith('revoke-self') ? 204 : status, body: {} }));
+  await expect(revokeRootToken(failing, 'root', 'a1', 0)).rejects.toThrow('STILL VALID');
+});
+
+test.each([429, 500, 503])('the status %d does not prove that an accessor is revoked', async (status) => {
+  await expect(
+    lookUpAccessor(
+      answering(() => ({ status, body: { errors: ['later'] } })),
+      'a1',
+    ),
+  ).rejects.toThrow(`${status} later`);
+});
+
+test('an expired token is refused', async () => {
+  await expect(
+    lookUpSelf(
+      answering(() => ({ status: 403, body: {} })),
+      'old',
+    ),
+  ).rejects.toThrow('is not valid, or has expired (403)');
+});
+
+test('a root token that is valid after its revocation by accessor is reported', async () => {
+  const ignoring = answering(() => ({
+    status: 200,
+    body: { data: { accessor: 'own', keys: ['a1'], policies: ['root'] } },
+  }));
+  await expect(revokeAllRootTokens(ignoring, 'root')).rejects.toThrow(
+    'The root token with the accessor a1 is still valid.',
+  );
+});
+
+test('new shares need verification, so that the old ones stay valid until then', async () => {
+  const bodies: unknown[] = [];
+  const recording = answering((_, options) => {
+    bodies.push(options?.body);
+    return { status: 200, body: {} };
+  });
+  await ShareAttempt.replaceShares(recording, ['a', 'b', 'c'], 2);
+  expect(bodies).toEqual([
+    undefined,
+    { secret_shares: 3, secret_threshold: 2, pgp_keys: ['a', 'b', 'c'], require_verification: true },
+  ]);
+});
+
+test('a cancelled verification is not in progress, and accepts no share', async () => {
+  answering(() => ({ status: 200, body: { started: true, nonce: 'n1', pgp_fingerprints: ['ab12'] } }));
+  const attempt = await ShareAttempt.join(vault, verifiesNewShares);
+  expect(attempt.fingerprints).toEqual(['AB12']);
+  answering(() => ({ status: 400, body: { errors: ['no rekey configuration found'] } }));
+  expect(await attempt.progress()).toBeUndefined();
+  await expect(attempt.give(share('1'))).rejects.toThrow('no rekey configuration found');
+});
+
+test('a lost connection is not reported as a refusal', async () => {
+  const lost = new Error('socket hang up');
+  vault.call = () => Promise.reject(lost);
+  await expect(RootGeneration.begin(vault)).rejects.toBe(lost);
 });

@@ -54,6 +54,21 @@ test('plans are read as they were saved', async () => {
   });
 });
 
+test('plans are saved encrypted, and S3 checks the owner of the bucket for both requests', async () => {
+  await read(200, (await save(Buffer.from([1]))).body);
+  const owner = { 'x-amz-expected-bucket-owner': '333344445555' };
+  expect(stub.headers.slice(-2)).toMatchObject([{ ...owner, 'x-amz-server-side-encryption': 'aws:kms' }, owner]);
+});
+
+test('a refusal of S3 is reported as such', async () => {
+  const body = '<Error><Code>AccessDenied</Code></Error>';
+  await expect(read(403, body)).rejects.toThrow('Cannot read plans in the bucket');
+  answers = { [`PUT ${object}`]: { status: 403, body } };
+  await expect(savePlans(targetOf(dev), '4f2a1b3c', { files: new Map(), inputs: {}, leftOut: [] })).rejects.toThrow(
+    'Cannot save plans in the bucket',
+  );
+});
+
 test('plans that were saved again after their review are refused', async () => {
   const { digest } = await save(Buffer.from([1]));
   const { body } = await save(Buffer.from([2]));
