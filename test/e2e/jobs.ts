@@ -1,5 +1,5 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { load } from 'js-yaml';
 import { organization } from '../../environments/organization';
 import { Child } from '../../toolkit/clients/process';
@@ -83,6 +83,7 @@ export class Jobs {
     const variables = {
       // The artifacts of one job are the files of the next.
       RUNNER_TEMP: reviews,
+      PATH: `${this.fastNpx()}:${process.env['PATH']}`,
       STRONGROOM_ENVIRONMENTS: 'local',
       GITHUB_OUTPUT: outputs,
       GITHUB_STEP_SUMMARY: join(this.runner.folder, 'summary.md'),
@@ -117,6 +118,15 @@ export class Jobs {
       STACKS: this.runner.stacks,
     };
     await this.shell(script.join('\n').replace(/(?<=[ "])reviews/g, join(this.runner.folder, 'gitlab')), variables);
+  }
+
+  /** Returns a folder with a stand-in for npx, which takes seconds for each call in a clone. The jobs of GitLab use the real npx. */
+  private fastNpx(): string {
+    const folder = resolve(this.runner.folder, 'bin');
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'npx'), '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
+    writeFileSync(join(folder, 'strongroom'), '#!/bin/sh\nexec node cli/bin.js "$@"\n', { mode: 0o755 });
+    return folder;
   }
 
   private valueOf(text: string): string {
