@@ -27,10 +27,7 @@ export class CeremonyPlace {
     const { KeyMetadata } = await new KMSClient({ region }).send(new CreateKeyCommand({}));
     const secrets = new SecretsManagerClient({ region });
     for (const holder of holders)
-      await secrets.send(new CreateSecretCommand({ Name: recoveryShareName(name, holder) })).catch((error: Error) => {
-        // The stack `seal` of this environment is applied.
-        if (error.name !== 'ResourceExistsException') throw error;
-      });
+      await secrets.send(new CreateSecretCommand({ Name: recoveryShareName(name, holder) }));
     const aws = process.env['AWS_ENDPOINT_URL']!;
     const server = await startRaftVault({ name, tool, folder, env: { ...awsVariables(aws), AWS_KMS_ENDPOINT: aws } }, [
       `seal "awskms" { region = "${region}", kms_key_id = "${KeyMetadata?.KeyId}" }`,

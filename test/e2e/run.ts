@@ -1,6 +1,7 @@
 import { suggestion } from '../../constructs/suggestion';
 import { runProgram } from '../../synth/run-program';
 import { checkAccount } from './account';
+import { checkCeremonies } from './ceremonies';
 import { checkWorkflow } from './check-workflow';
 import { allApplications, withoutOperators } from './delivery/settings';
 import { checkExisting } from './existing/existing';
@@ -22,6 +23,7 @@ runProgram(async () => {
   const parts: Readonly<Record<string, () => Promise<unknown>>> = {
     package: () => checkPackage(results, env, (project) => deployWithCdktf(results, project)),
     account: () => checkAccount(results),
+    ceremonies: () => checkCeremonies(results),
     scans: () => checkScans(results),
     existing: () => checkExisting(results),
     vault: () => checkVaultStacks(results),
