@@ -1,10 +1,9 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compareVersions } from '../../config/compare-versions';
-import { UserError } from '../../constructs/user-error';
 import { withCommittedChecksums, writeLockFile } from '../../synth/provider-checksums';
 import { registries, type TerraformProgram, terraformProgram } from '../../synth/terraform-program';
 import { machineVariables } from '../machine';
+import { installedTerraform } from '../toolchain/terraform-tool';
 import { Child } from './process';
 import { failureOf } from './terraform-failure';
 import { pluginCache, writeConfiguration } from './terraform-installation';
@@ -38,7 +37,10 @@ export class Terraform {
     private readonly env: NodeJS.ProcessEnv,
     private readonly logFolder: string,
   ) {
-    this.program = terraformProgram({ ...machineVariables(), ...env });
+    this.program =
+      env['PATH'] || env['TERRAFORM_BINARY_NAME']
+        ? terraformProgram({ ...machineVariables(), ...env })
+        : installedTerraform();
     this.configuration = writeConfiguration(logFolder, this.program.registry);
   }
 
@@ -200,19 +202,6 @@ export class Terraform {
   private logFile({ name }: Stack, command: string): string {
     return join(this.logFolder, `${name}.${command === 'show' ? 'plan.json' : 'log'}`);
   }
-}
-
-/** Version of Terraform, or of OpenTofu in its place. @throws UserError if there is none, or it is too old. */
-export async function terraformVersion(): Promise<string> {
-  const { command, product, version } = terraformProgram();
-  if (version && compareVersions(version, '1.11') >= 0) return version;
-  const missing =
-    command === 'terraform'
-      ? 'Terraform is not on PATH'
-      : `TERRAFORM_BINARY_NAME: '${command}' is not a program of Terraform or OpenTofu`;
-  const found = version ? `${product} ${version} on PATH is too old` : missing;
-  const page = product === 'OpenTofu' ? 'opentofu.org/docs/intro/install' : 'developer.hashicorp.com/terraform/install';
-  throw new UserError(`${found}. Install 1.11 or newer: https://${page}`);
 }
 
 function counter(progress: Progress): (line: string) => void {

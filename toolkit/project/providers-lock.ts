@@ -6,11 +6,12 @@ import { UserError } from '../../constructs/user-error';
 import { lockFileName, locksText, readLocks } from '../../synth/lock-file';
 import { checksumsFile } from '../../synth/provider-checksums';
 import { terraformProgram } from '../../synth/terraform-program';
-import { Terraform, terraformVersion } from '../clients/terraform';
+import { Terraform } from '../clients/terraform';
 import { requireMirror } from '../clients/terraform-installation';
 import type { Caller } from '../context';
 import { setting } from '../machine';
 import { logFolderOf, pathIn } from '../paths';
+import { requireTerraform } from '../toolchain/terraform-tool';
 import { writeAll } from './write-all';
 
 export interface LockOptions {
@@ -35,7 +36,7 @@ export async function lockProviders(
   const { registry } = terraformProgram();
   const mirror = options.mirror ?? setting('STRONGROOM_PROVIDER_MIRROR');
   const source = mirror === undefined ? [] : [mirrorOption(mirror, registry, platforms)];
-  await terraformVersion();
+  await requireTerraform(io);
 
   const directory = mkdtempSync(join(tmpdir(), 'strongroom-'));
   try {

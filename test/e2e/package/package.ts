@@ -8,6 +8,7 @@ import { libraryRoot, libraryVersion } from '../../../config/library';
 import type { Results } from '../results';
 import { startFromGit } from './cdktf-template';
 import { commit, startFromTarball, vendoredIn, workInClone } from './company';
+import { useFirstVault } from './first-vault';
 import { Folder } from './folder';
 import { followGuides } from './guides';
 import { updateReleasedProjects } from './released-projects';
@@ -51,8 +52,16 @@ export async function checkPackage(
       assert.equal(vendoredIn(template), vendoredIn(project));
       return undefined;
     });
-    const guides = followGuides(results, folder('reader'), join(project.path, 'vendor', vendoredIn(project)));
-    const uses = [inOrder('the manual', guides), results.phase('the finished project', () => [...more(project)])];
+    const tarball = join(project.path, 'vendor', vendoredIn(project));
+    const guides = followGuides(results, folder('reader'), tarball);
+    const firstVault = results.check('dev fetches its programs, and gives a developer a secret, but no write', () =>
+      useFirstVault(tarball, env),
+    );
+    const uses = [
+      inOrder('the manual', guides),
+      results.phase('the finished project', () => [...more(project)]),
+      firstVault,
+    ];
     await results.run([same, results.phase('package in use', () => uses, 2)]);
   } finally {
     if (results.failures.length === failures) rmSync(root, { recursive: true });

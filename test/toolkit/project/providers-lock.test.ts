@@ -11,7 +11,8 @@ import { writeOutput } from '../../../synth/outdir';
 import { checksumsFile, checksumsVariable, missingChecksums } from '../../../synth/provider-checksums';
 import { registries, terraformProgram } from '../../../synth/terraform-program';
 import { findProgram } from '../../../toolkit/clients/command';
-import { Terraform, terraformVersion } from '../../../toolkit/clients/terraform';
+import { Terraform } from '../../../toolkit/clients/terraform';
+import { terraformVersion } from '../../../toolkit/toolchain/terraform-tool';
 import { restoreAfterEach, testUnless } from '../../conditions';
 
 restoreAfterEach();

@@ -3,7 +3,6 @@ import { UserError } from '../../../constructs/user-error';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { wavesAmong } from '../../../synth/waves';
 import { callerIn } from '../../clients/aws';
-import { terraformVersion } from '../../clients/terraform';
 import { withStoredToken } from '../../clients/vault-connection';
 import { confirm } from '../../confirm';
 import type { EnvironmentContext } from '../../context';
@@ -11,6 +10,7 @@ import { refuseUnprepared } from '../../operate/resize/refuse-unprepared';
 import { ApplyRecords } from '../../review/plan/apply-records';
 import { refuseChanges } from '../../review/refused-changes';
 import { counted, table } from '../../text';
+import { requireTerraform } from '../../toolchain/terraform-tool';
 import { refuseWithoutAccess } from '../cluster-access';
 import { applyStacks, checkSavedPlans } from './apply-stacks';
 import { type Selection, type SelectionOptions, selectStacks } from './selection';
@@ -57,7 +57,7 @@ function refuseFindings({ project }: EnvironmentContext, { toApply }: Selection)
 }
 
 async function checkPrerequisites(context: EnvironmentContext, { toApply }: Selection): Promise<void> {
-  await terraformVersion();
+  await requireTerraform(context.io);
   const { arn } = await callerIn(context);
   refuseWithoutAccess(arn, context.stacks, toApply);
   await refuseUnprepared(context, toApply);

@@ -14,13 +14,13 @@ import { readRecord } from '../../../synth/record';
 import { synthesizeApp } from '../../../synth/synthesize-app';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { callerIn, hasAssumed } from '../../clients/aws';
-import { terraformVersion } from '../../clients/terraform';
 import { connectToVault } from '../../clients/vault-connection';
 import type { EnvironmentContext, Target } from '../../context';
 import { ApplyRecords } from '../../review/plan/apply-records';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
 import { counted, printable, table } from '../../text';
+import { requireTerraform } from '../../toolchain/terraform-tool';
 import { refuseWithoutAccess } from '../cluster-access';
 import { confirmDestruction } from './confirm-destruction';
 import { refuseWhileUsed } from './stack-users';
@@ -61,7 +61,7 @@ export async function destroyStack(
     );
   const declared = stacks.find((one) => one.name === full);
   const recorded = Object.keys(readRecord(project.root).environments[name] ?? {});
-  await terraformVersion();
+  await requireTerraform(io);
   const { arn } = await callerIn(context);
   const { state } = await storedState(context, full);
   if (!state && !declared && !recorded.includes(part)) {

@@ -5,12 +5,12 @@ import { synthesizeDeletable } from '../../../synth/deletable';
 import { defaultOutdir } from '../../../synth/outdir';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { callerIn, hasAssumed } from '../../clients/aws';
-import { terraformVersion } from '../../clients/terraform';
 import type { Context, Target } from '../../context';
 import { takeSnapshot } from '../../operate/snapshot/snapshot';
 import { runStacks } from '../../terraform/run-stacks';
 import { storedState } from '../../terraform/state-store';
 import { table } from '../../text';
+import { requireTerraform } from '../../toolchain/terraform-tool';
 import { Deployment } from '../bootstrap/deployment';
 import { confirmDestruction } from './confirm-destruction';
 import { deletedResources, keptInExistingParts, releaseObjects } from './existing-cluster';
@@ -39,7 +39,7 @@ export async function destroy(context: Context & Target, { yes }: DestroyOptions
       `'${name}' is not disposable, so its destruction needs a confirmation. Run this without --yes.`,
     );
   }
-  await terraformVersion();
+  await requireTerraform(io);
   const { arn } = await callerIn(context);
   refuseOthers(environment, arn);
   await refuseWhileNeeded(context);

@@ -6,7 +6,7 @@ import { recoveryKeyAlias, recoveryShareName, unsealKeyId } from '../../../stack
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { awsAccess, awsAccessAs, awsRefusal, callerIn } from '../../clients/aws';
 import { Child } from '../../clients/process';
-import { Terraform, terraformVersion } from '../../clients/terraform';
+import { Terraform } from '../../clients/terraform';
 import { vaultClient, vaultVariables, withStoredToken } from '../../clients/vault-connection';
 import type { EnvironmentContext, Target } from '../../context';
 import type { Identity } from '../../identity';
@@ -14,6 +14,7 @@ import type { Io } from '../../io';
 import { firstApply, requireOwnVault } from '../../own-vault';
 import { pathIn } from '../../paths';
 import { printable } from '../../text';
+import { requireTerraform } from '../../toolchain/terraform-tool';
 import { wrongIssuers } from '../preflight/checks/issuers';
 import { type Ceremony, holdCeremony, steps } from './ceremony';
 import { confirmKeys, keyTable } from './confirm-keys';
@@ -117,7 +118,7 @@ async function checkCeremony(context: EnvironmentContext, options: InitOptions):
   const vaultStack = stacks.find(({ part }) => part === 'vault')!;
   let emptyState = async () => {};
 
-  await terraformVersion();
+  await requireTerraform(io);
   io.info(`Checking Vault at ${address}, its KMS keys, and the secrets for the recovery shares`);
   const target = { environment: name, vault, record, store };
   const names = Object.keys(recovery.holders).map((holder) => ({ name: holder }));

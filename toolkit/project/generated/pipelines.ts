@@ -8,13 +8,14 @@ import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import { installationConfiguration } from '../../clients/terraform-installation';
 import { lastingEnvironments } from '../../deploy/ci/environments';
 import { secretVariables } from '../../terraform/first-passwords';
+import { releases } from '../../toolchain/releases';
 import { type FileKind, mark } from './file-kind';
 
 const header = `# ${mark} To maintain it yourself, delete this line and change \`pipelines\` in strongroom.config.ts.\n`;
 
 /** What the pipelines install. */
 const tools = {
-  TERRAFORM: '1.15.5',
+  TERRAFORM: releases.terraform.version,
   TOFU: '1.11.5',
   // Trivy needs an experiment of Go 1.26. Some older versions of Go crash on its name, and 1.27 has changed it.
   INSTALL_TRIVY:

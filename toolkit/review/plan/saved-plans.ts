@@ -8,9 +8,9 @@ import { planBucket, planKeyArn } from '../../../stacks/names';
 import { terraformProgram } from '../../../synth/terraform-program';
 import { awsRefusal } from '../../clients/aws';
 import { bucketClient } from '../../clients/bucket';
-import { terraformVersion } from '../../clients/terraform';
 import type { Target } from '../../context';
 import { stateEncryption } from '../../terraform/state-store';
+import { terraformVersion } from '../../toolchain/terraform-tool';
 import type { Inputs } from './apply-records';
 
 /** Plan files by name of stack. */

@@ -5,9 +5,10 @@ import { failure, ok } from '../../../../checks/compliance/finding';
 import { UserError } from '../../../../constructs/user-error';
 import { stateBucket, stateKey } from '../../../../stacks/names';
 import { callerIn } from '../../../clients/aws';
-import { Terraform, terraformVersion } from '../../../clients/terraform';
+import { Terraform } from '../../../clients/terraform';
 import type { Target } from '../../../context';
 import type { Check } from '../../../operate/doctor/check';
+import { terraformVersion } from '../../../toolchain/terraform-tool';
 
 /**
  * Terraform has another AWS SDK than this program. Its S3 backend reads a profile of `aws login` from version 1.15, but not as the

@@ -1,0 +1,50 @@
+// A developer gets from the tarball to a secret: without root, with an empty home folder, and without Vault or Terraform on PATH.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { chmodSync, copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { Skip } from '../results';
+import { Folder } from './folder';
+
+const asUser = process.getuid?.() === 0 ? 'setpriv --reuid 65534 --regid 65534 --clear-groups ' : '';
+
+export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Promise<undefined> {
+  const lacksPrograms = (folder: string) => !['vault', 'terraform'].some((name) => existsSync(join(folder, name)));
+  const PATH = env['PATH']!.split(delimiter).filter(lacksPrograms).join(delimiter);
+  if (
+    spawnSync('sh', ['-c', `${asUser}sh -c 'micromamba --version && node --version'`], { env: { PATH } }).status !== 0
+  )
+    throw new Skip(
+      'a user without root and without Vault on PATH has no micromamba or no Node.js, so dev fetches nothing',
+    );
+  const HOME = mkdtempSync(join(tmpdir(), 'developer-'));
+  const ofNetwork = Object.entries(env).filter(([name]) => /_proxy$|^SSL_|_CA_|^npm_config_registry$/i.test(name));
+  // Nothing listens there, so the programs come from conda-forge or not at all.
+  const STRONGROOM_RELEASES_URL = 'http://127.0.0.1:1';
+  const project = new Folder(join(HOME, 'first'), {
+    ...Object.fromEntries(ofNetwork),
+    PATH,
+    HOME,
+    STRONGROOM_RELEASES_URL,
+  });
+  const run = (command: string, exitCode = 0) => project.run(asUser + command, exitCode);
+  try {
+    copyFileSync(tarball, join(HOME, 'strongroom.tgz'));
+    for (const path of [HOME, project.path, join(HOME, 'strongroom.tgz')]) chmodSync(path, 0o777);
+    for (const command of ['npm init -y', 'npm install ../strongroom.tgz', 'npx strongroom new', 'npm install'])
+      await run(command);
+    const asApp = 'npx strongroom dev --as demo-app -- vault kv';
+    assert.match(await run(`${asApp} get demo/kv/api`), /vault .* Fetching.*terraform .* Fetching.*= Data =/s);
+    const refused = await run(`${asApp} put demo/kv/api key=other`, 2);
+    assert.match(refused, /permission denied/);
+    assert.doesNotMatch(refused, /Fetching/);
+    assert.deepEqual(
+      ['.vault-token', 'first/cdktf.out'].filter((path) => existsSync(join(HOME, path))),
+      [],
+    );
+    return undefined;
+  } finally {
+    rmSync(HOME, { recursive: true, force: true });
+  }
+}
