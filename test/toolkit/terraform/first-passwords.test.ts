@@ -7,7 +7,6 @@ import { caller } from '../../../cli/caller';
 import { missingPassword } from '../../../constructs/vault/engines/database-throw-away-password';
 import { authority, sign } from '../../../region/authority';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { logFolder } from '../../../toolkit/ambient';
 import { findPostgres, Postgres } from '../../../toolkit/dev/servers/postgres';
 import { Identity } from '../../../toolkit/identity';
 import { pipelines } from '../../../toolkit/project/generated/pipelines';
@@ -202,7 +201,7 @@ testUnless(
       const unpacked = plans.map((plan) =>
         execFileSync('sh', ['-c', 'base64 -d > plan.zip && unzip -p plan.zip'], { input: plan, cwd: root }),
       );
-      const logs = [project, later].flatMap((folder) => filesAt('/', resolve(folder.root, logFolder)));
+      const logs = [project, later].flatMap((folder) => filesAt('/', resolve(folder.root, '.strongroom/logs')));
       const stored = [
         ...[...aws.objects.values()].map(({ body }) => body),
         ...unpacked,

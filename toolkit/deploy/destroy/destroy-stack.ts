@@ -76,7 +76,7 @@ export async function destroyStack(
   if (objects.length === 0) return { outcome: 'not deployed', ...result };
 
   await refuseWhileUsed(context, part, objects, stacks);
-  const { stack, write } = emptied(environment, part, objects, declared);
+  const { stack, write } = emptied(context, part, objects, declared);
   refuseWithoutAccess(arn, stacks, [stack]);
   refuseCi(environment, arn, objects);
   const removal = stack.uses('vault') ? await allowedRemoval(context, stack, objects) : undefined;
@@ -112,7 +112,7 @@ export async function destroyStack(
 
 /** Synthesizes the stack without resources, into a folder that no other command applies. */
 function emptied(
-  environment: Environment,
+  { project, environment }: EnvironmentContext,
   part: string,
   objects: readonly StateObject[],
   declared: SynthesizedStack | undefined,
@@ -128,7 +128,7 @@ function emptied(
     for (const { type } of declared?.providers.filter(({ config }) => config['alias']) ?? [])
       stack.addOverride(`provider.${type}`, (declared!.json['provider'] as Record<string, unknown>)[type]);
   };
-  const outdir = resolve(defaultOutdir(), '../.strongroom/destroy-stack');
+  const outdir = resolve(defaultOutdir(project.root), '../.strongroom/destroy-stack');
   const { stacks, write } = synthesizeApp([environment], add, outdir);
   return { stack: stacks[0]!, write };
 }

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import type { Environment } from '../../../config/environment';
+import type { Project } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
 import { synthesizeDeletable } from '../../../synth/deletable';
 import { defaultOutdir } from '../../../synth/outdir';
@@ -44,8 +45,12 @@ export async function destroy(context: Context & Target, { yes }: DestroyOptions
   refuseOthers(environment, arn);
   await refuseWhileNeeded(context);
 
-  const { stacks, changed, write } = synthesizeDeletable(project, environment, folder());
-  const bootstrap = new Deployment(context, stacks.find(({ part }) => part === 'bootstrap')!, resolve(folder(), '..'));
+  const { stacks, changed, write } = synthesizeDeletable(project, environment, folder(project));
+  const bootstrap = new Deployment(
+    context,
+    stacks.find(({ part }) => part === 'bootstrap')!,
+    resolve(folder(project), '..'),
+  );
   const deployed = await deployedStacks(context, stacks);
   const isDeleted = await deletedResources(context, deployed);
   const inAws = deployed.filter(({ addresses }) => addresses.some(isDeleted));
@@ -99,8 +104,8 @@ async function destroyStacks(
 }
 
 /** Folder for the stacks without their protection. */
-function folder(): string {
-  return resolve(defaultOutdir(), '../.strongroom/destroy');
+function folder({ root }: Project): string {
+  return resolve(defaultOutdir(root), '../.strongroom/destroy');
 }
 
 /** @throws UserError if the caller does not have the role that can delete the keys, or, in production, the break-glass role. */

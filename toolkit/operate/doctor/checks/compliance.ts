@@ -1,6 +1,5 @@
 import type { ComplianceCheck } from '../../../../checks/compliance/check';
 import { complianceChecks } from '../../../../checks/compliance/checks';
-import type { Environment } from '../../../../config/environment';
 import { complianceJobName } from '../../../../constructs/compliance/compliance-job';
 import type { Declared } from '../../../../constructs/compliance/declared';
 import { synthesize } from '../../../../synth/synthesize';
@@ -8,7 +7,7 @@ import type { SynthesizedStack } from '../../../../synth/synthesized-stack';
 import { blocks } from '../../../../synth/terraform-json';
 import { VaultRefusal } from '../../../clients/vault';
 import { connectToVault } from '../../../clients/vault-connection';
-import type { Check } from '../check';
+import type { Check, CheckContext } from '../check';
 
 /** The checks of the daily job. */
 export const compliance: readonly Check[] = Object.values(complianceChecks).map(asCaller);
@@ -20,7 +19,7 @@ export function asCaller({ id, why, run }: ComplianceCheck): Check {
     why,
     persona: 'auditor',
     run: async (context) => {
-      const { environment, stacks, now } = context;
+      const { stacks, now } = context;
       const { vault } = await connectToVault(context);
       const read = (path: string) =>
         vault.expect('GET', path).catch(async (error) => {
@@ -29,7 +28,7 @@ export function asCaller({ id, why, run }: ComplianceCheck): Check {
             return JSON.parse(String(await vault.transfer('GET', path)));
           if (!(error instanceof VaultRefusal && error.status === 404)) throw error;
         });
-      return run(read, declaredIn(stacks) ?? withoutJob(environment), now);
+      return run(read, declaredIn(stacks) ?? withoutJob(context), now);
     },
   };
 }
@@ -42,7 +41,7 @@ function declaredIn(stacks: readonly SynthesizedStack[]): Declared | undefined {
 }
 
 /** What the job would expect in an environment that leaves it out, apart from its own policy and role. */
-function withoutJob(environment: Environment): Declared {
-  const declared = declaredIn(synthesize({ environments: [{ ...environment, compliance: true }] }).stacks);
+function withoutJob({ project, environment }: CheckContext): Declared {
+  const declared = declaredIn(synthesize({ project, environments: [{ ...environment, compliance: true }] }).stacks);
   return JSON.parse(JSON.stringify(declared), (key, value) => (key === complianceJobName ? undefined : value));
 }

@@ -9,8 +9,11 @@ export const gcpAuth: AuthKind = {
     vault_gcp_auth_backend: {},
   },
   resources: {
-    vault_gcp_auth_backend_role: { ...loginRole, name: 'role',
-// The data source of this type has the name in `role_name`.
-identity: (read) => `auth/${read('backend', 'gcp')}/role/${read(['role', 'role_name'])}` },
+    vault_gcp_auth_backend_role: {
+      ...loginRole,
+      name: 'role',
+      // The data source of this type has the name in `role_name`.
+      identity: (read) => `auth/${read('backend', 'gcp')}/role/${read(['role', 'role_name'])}`,
+    },
   },
 };
