@@ -2,6 +2,7 @@ import { groupBy } from '../constructs/vault/acl/group-by';
 import type { DevVault } from '../toolkit/dev/dev';
 import type { LeftOut } from '../toolkit/dev/local/local-stacks';
 import { outsideVault } from '../toolkit/dev/local/selection';
+import type { Rehearsal } from '../toolkit/dev/rehearsal/rehearse';
 import { declaredSecrets } from '../toolkit/operate/secrets/secrets';
 import { counted, paragraph } from '../toolkit/text';
 import { colour } from './terminal/colour';
@@ -21,10 +22,11 @@ function nameOf({ stack, path, address, reason }: LeftOut): string {
   return path === stack ? `${stack}/${address}` : path.replace(/\/Resource$/, '');
 }
 
-export function readyLines({ address, stacks, actor, delivered, databases }: DevVault): readonly string[] {
+export function readyLines({ address, hasUi, stacks, actor, delivered, databases }: DevVault): readonly string[] {
   const resources = counted(stacks.flatMap((stack) => stack.allResources()).length, 'resource');
   const rows = {
-    UI: `${address}/ui`,
+    Address: address,
+    UI: hasUi ? `${address}/ui` : "none in this build of Vault. For the UI, put HashiCorp's build on PATH",
     Policies: actor?.policies.join(', ') ?? 'root',
     Files: delivered.files.map((file) => `$STRONGROOM_SECRETS/${file}`).join('\n'),
     Variables: Object.keys(delivered.variables)
@@ -46,7 +48,7 @@ export function shellLines(vault: DevVault): readonly string[] {
     '',
     colour.bold('This shell is logged in. Try:'),
     `  ${firstCommand(vault)}`,
-    `  vault print token  ${colour.dim('# for the UI')}`,
+    ...(vault.hasUi ? [`  vault print token  ${colour.dim('# for the UI')}`] : []),
     `  exit               ${colour.dim('# deletes this Vault')}`,
   ];
 }
@@ -66,4 +68,16 @@ function firstCommand({ stacks, actor }: DevVault): string {
   const [secret] = declaredSecrets(stacks);
   if (actor) return 'vault token lookup';
   return secret ? `vault kv get ${secret.mount}/${secret.name}` : 'vault policy list';
+}
+
+export function rehearsalLines({ environment, change }: Rehearsal): readonly string[] {
+  if (!change) return [`${environment}: nothing inside Vault has changed.`];
+  const { changes, breakGlass, leftOut } = change;
+  return [
+    ...leftOutLines(leftOut),
+    '',
+    colour.bold(`${environment}: ${counted(changes.length, 'change')} applied, and the second plan is empty.`),
+    ...(breakGlass.length > 0 ? ['The rehearsal did this as break-glass. Do the same before you merge:'] : []),
+    ...breakGlass.map((command) => `  ${command}`),
+  ];
 }

@@ -3,10 +3,11 @@ import { findProgram } from '../toolkit/clients/command';
 import { dev } from '../toolkit/dev/dev';
 import { runCommand } from '../toolkit/dev/run-command';
 import { projectContext } from './context';
-import { leftOutLines, nextLines, readyLines, shellLines } from './dev-output';
+import { leftOutLines, nextLines, readyLines, rehearsalLines, shellLines } from './dev-output';
 
 interface Options {
   readonly as?: string;
+  readonly base?: string;
 }
 
 /**
@@ -24,6 +25,16 @@ export async function devCommand(
     throw new UserError(
       `'${extra}' is one argument too many. Put -- before a command: npx strongroom dev -- vault status`,
     );
+  if (options.base !== undefined) {
+    if (options.as !== undefined || command.length > 0)
+      throw new UserError(
+        '--base: a rehearsal acts as CI, and runs no command. Remove --base, or --as and the command.',
+      );
+    const { rehearse } = await import('../toolkit/dev/rehearsal/rehearse');
+    const rehearsals = await rehearse(projectContext(), { base: options.base, environment });
+    console.log(rehearsals.flatMap(rehearsalLines).join('\n'));
+    return;
+  }
   if (command[0] !== undefined && command[0] !== 'vault') findProgram(command[0]);
   const context = projectContext();
   const { io } = context;

@@ -49,11 +49,18 @@ function addDevCommand(program: Command): void {
     'dev --as demo-app -- vault kv get demo/kv/api',
   )
     .summary('run the project in a throw-away Vault')
-    .argument('[environment]', 'name of the environment (default: dev, else the first one)')
+    .argument(
+      '[environment]',
+      'name of the environment (default: dev, else the first one; with --base, all that pipelines deploy)',
+    )
     .argument('[command...]', 'command to run instead of a shell, after --')
     .option(
       '--as <name>',
       'principal or persona whose policies and deliveries the command gets (default: the root token)',
+    )
+    .option(
+      '--base <ref>',
+      'rehearse a change instead: apply this branch or commit, then the working tree as ci-apply, and exit with 1 unless the second plan is empty',
     )
     .action(async (_name, _command, options, { args, parent }) =>
       (await import('../dev')).devCommand(args, parent.rawArgs, options),

@@ -3,8 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { VaultClient } from '../../toolkit/clients/vault';
-import { freePort } from './port';
-import { spawnVault } from './vault-process';
+import { startVault } from '../../toolkit/dev/servers/vault';
 
 /** Why {@link startDevVault} cannot work here. */
 export const withoutVault = spawnSync('vault', ['-help']).error && 'vault is not on PATH';
@@ -14,12 +13,8 @@ export type DevVault = Awaited<ReturnType<typeof startDevVault>>;
 /** Starts a Vault that keeps its data in memory. */
 export async function startDevVault() {
   const folder = mkdtempSync(join(tmpdir(), 'strongroom-test-'));
-  const [listen, token] = [`127.0.0.1:${await freePort()}`, 'root-of-the-test'];
-  const args = ['-dev', '-dev-no-store-token', `-dev-listen-address=${listen}`];
-  const server = spawnVault(args, { folder, env: { VAULT_DEV_ROOT_TOKEN_ID: token } });
-  const root = new VaultClient(`http://${listen}`, undefined, token);
-  // The server mounts `secret` last.
-  await server.untilReady(async () => (await root.call('GET', 'secret/config')).status === 200, 120);
+  const server = await startVault('vault', folder, { PATH: process.env['PATH'], HOME: folder });
+  const { root, rootToken: token } = server;
   return {
     root,
     /** Log a command or Terraform in as root. */

@@ -15,7 +15,7 @@ export interface VaultProcessProps {
   readonly logFile?: string;
 }
 
-/** Runs `vault server`. Use it through `startDevVault`, `startRaftVault` or `VaultNodes`. */
+/** Runs `vault server`. Use it through `startRaftVault` or `VaultNodes`. */
 export function spawnVault(args: readonly string[], props: VaultProcessProps): Child {
   const { folder, tool, name = 'vault', env, logFile = join(folder, 'vault.log') } = props;
   return new Child({

@@ -12,6 +12,7 @@ import { applyAsRoot } from './each-stack';
 import { providePrograms } from './programs';
 import { writeSamples } from './samples';
 import { type Prepared, Sandbox } from './sandbox';
+import { hasUi } from './servers/vault';
 
 export interface DevOptions {
   /** @default - `dev`, else the first environment */
@@ -24,6 +25,8 @@ export interface DevOptions {
 export interface DevVault extends Pick<Prepared, 'stacks' | 'leftOut'> {
   readonly environment: string;
   readonly address: string;
+  /** Not every build of Vault has the UI. */
+  readonly hasUi: boolean;
   /** The caller, logged in to this Vault, with the deliveries and with `vault` on PATH. */
   readonly identity: Identity;
   readonly actor: Actor | undefined;
@@ -67,6 +70,7 @@ export async function dev<T>(context: Context, options: DevOptions, use: (vault:
     return use({
       environment,
       address: root.address,
+      hasUi: await hasUi(root.address),
       stacks,
       leftOut,
       identity,

@@ -28,7 +28,8 @@ export async function eachStack(
           try {
             return { summary: await work(stack, (done) => done % 25 === 0 && status(`${done} of ${total} resources`)) };
           } catch (error) {
-            failures.push((error as Error).message);
+            // The log is deleted with the sandbox.
+            failures.push((error as Error).message.replace(/^\S*\/(.+) \(\S+\.log\):/, '$1:'));
             throw new UserError(`${stack.name} failed`);
           }
         },

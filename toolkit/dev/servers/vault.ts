@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { send } from '../../clients/http';
 import { Child } from '../../clients/process';
 import { VaultClient } from '../../clients/vault';
 import type { Variables } from '../../identity';
@@ -40,4 +42,9 @@ export function startVault(program: string, folder: string, variables: Variables
     });
     return { root, rootToken, stop: () => server.kill() };
   });
+}
+
+export async function hasUi(address: string): Promise<boolean> {
+  const page = await send(`${address}/ui/`, { method: 'GET', seconds: 30, headers: {} }, text);
+  return !page.includes('UI is not available');
 }
