@@ -6,6 +6,7 @@ import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { texts } from '../../synth/terraform-json';
 import { encodedPath, type VaultClient } from '../clients/vault';
 import { mountOf } from './local/mounts';
+import { recordServiceAccount, type ServiceAccount } from './service-account';
 
 /** A principal or a persona, as its login would make it. */
 export interface Actor {
@@ -20,7 +21,7 @@ export interface Actor {
 
 interface Alias {
   readonly name: string;
-  readonly metadata: Readonly<Record<string, string>>;
+  readonly account?: ServiceAccount;
 }
 
 export function policyNames(stacks: readonly SynthesizedStack[]): readonly string[] {
@@ -47,20 +48,18 @@ export function actorNamed(stacks: readonly SynthesizedStack[], name: string): A
   const aliases = stacks.flatMap((stack) =>
     roleLoginsOf(stack, new References(stack))
       .filter(([, { at, method }]) => method !== 'token' && own.some((login) => login.at === at))
-      .map(
-        ([role, { at }]) => [mountOf(stack, role)!.path, aliasOf(name, at.split('/').at(-1)!, role.config)] as const,
-      ),
+      .map(([role]) => [mountOf(stack, role)!.path, aliasOf(name, role.config)] as const),
   );
   return { name, policies: [...policies, ...(defaultPolicy ? ['default'] : [])], isPersona, aliases: new Map(aliases) };
 }
 
-function aliasOf(name: string, role: string, config: Readonly<Record<string, unknown>>): Alias {
+function aliasOf(name: string, config: Readonly<Record<string, unknown>>): Alias {
   const [account] = texts(config['bound_service_account_names']);
   const [namespace] = texts(config['bound_service_account_namespaces']);
-  if (!account || !namespace) return { name, metadata: { role, role_name: role } };
+  if (!account || !namespace) return { name };
   return {
     name: config['alias_name_source'] === 'serviceaccount_name' ? `${namespace}/${account}` : name,
-    metadata: { service_account_name: account, service_account_namespace: namespace, service_account_uid: name },
+    account: { namespace, name: account },
   };
 }
 
@@ -70,9 +69,11 @@ export async function tokenOf(root: VaultClient, { name, policies, isPersona, al
   const own = 'strongroom-dev';
   const { id } = (await post('identity/entity', { name: own })).data;
   const methods = (await root.expect('GET', 'sys/auth')).data;
-  for (const [path, alias] of [...aliases, ['auth/token', { name: own }] as const]) {
+  for (const [path, alias] of new Map(aliases).set('auth/token', { name: own })) {
     const accessor = methods[`${path.slice('auth/'.length)}/`]?.accessor;
-    if (accessor) await post('identity/entity-alias', { ...alias, canonical_id: id, mount_accessor: accessor });
+    if (!accessor) continue;
+    await post('identity/entity-alias', { name: alias.name, canonical_id: id, mount_accessor: accessor });
+    if (alias.account) await recordServiceAccount(root, path, alias.name, alias.account);
   }
   const groupPath = `identity/group/name/${name}`;
   const group = isPersona ? (await root.call('GET', encodedPath(groupPath))).body.data : undefined;

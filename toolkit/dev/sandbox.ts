@@ -11,7 +11,7 @@ import { connectionsOf } from './local/connections';
 import { type LocalStacks, localStacks } from './local/local-stacks';
 import { installProvider, type Programs, shareProvider } from './programs';
 import { Databases } from './servers/databases';
-import { startDeadEnd } from './servers/loopback';
+import { startAnswering } from './servers/loopback';
 import { deleteFolder, temporaryFolder } from './servers/temporary-folder';
 import { type MemoryVault, startVault } from './servers/vault';
 
@@ -38,7 +38,7 @@ export class Sandbox {
   static async run<T>(programs: Programs, work: (sandbox: Sandbox) => Promise<T>): Promise<T> {
     const folder = temporaryFolder('dev');
     mkdirSync(join(folder, 'home'));
-    const deadEnd = await startDeadEnd();
+    const deadEnd = await startAnswering(403, 'strongroom dev reaches nothing real.');
     const starting = startVault(programs.vault, folder, isolatedVariables(folder, deadEnd.url));
     const installing = installProvider(programs, join(folder, 'provider'));
     let sandbox: Sandbox | undefined;
@@ -56,11 +56,11 @@ export class Sandbox {
   }
 
   /** Writes the local form of an environment's stacks, and provides what they expect. States of an earlier call stay. */
-  async prepare(stacks: readonly SynthesizedStack[]): Promise<Prepared> {
+  async prepare(stacks: readonly SynthesizedStack[], added: StandIns['added'] = new Set()): Promise<Prepared> {
     const { deadEnd, publicKey, folder } = this;
     const { root } = this.vault;
     const databases = await this.databases.provide(stacks.flatMap(connectionsOf));
-    const local = localStacks(stacks, { deadEnd, publicKey, databases, address: root.address, folder });
+    const local = localStacks(stacks, { deadEnd, publicKey, databases, added, address: root.address, folder });
     for (const stack of local.stacks) this.write(stack);
     for (const { path, type } of local.expectedMounts) {
       const endpoint = encodedPath(`sys/${path.startsWith('auth/') ? '' : 'mounts/'}${path}`);

@@ -36,7 +36,7 @@ export class Farm extends Construct {
     app.allow(this, 'farm/data/{{identity.entity.aliases.' + accessor + '.metadata.service_account_name}}/own', 'read');
 
     const engine = new s.DatabaseEngine(this, 'db', { path: 'farm-db', maxTtl: s.Duration.hours(24) });
-    const server = { host: '127.0.0.1', port: ${port}, username: 'vault' };
+    const server = { host: 'localhost', port: ${port}, username: 'vault' };
     const description = 'First password';
     const bootstrapPassword = new s.SecretSource(this, 'password', { description });
     const ttl = s.Duration.hours(1);
@@ -84,7 +84,7 @@ withVault(
       .replace(
         config,
         "['shop']",
-        `['bills', 'farm'], namespaces: { bills: { owner: 'bills' }, farm: { owner: 'farm' } }, databases: { 'bills-db': { host: '127.0.0.1', port: ${port} } }`,
+        `['bills', 'farm'], namespaces: { bills: { owner: 'bills' }, farm: { owner: 'farm' } }, databases: { 'bills-db': { host: 'localhost', port: ${port} } }`,
       );
     const home = new Folder().write({ '.vault-token': 'real' });
     const addresses = [

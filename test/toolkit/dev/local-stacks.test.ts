@@ -30,6 +30,7 @@ function localize(resources: object, sections = {}, existing?: object) {
     folder: 'local',
     deadEnd: 'dead',
     publicKey: 'key',
+    added: new Set(['keys/keys/new']),
     databases,
   });
   expect(JSON.stringify(stacks[0]!.json)).not.toContain(real);
@@ -138,4 +139,22 @@ test('an empty auth method stands in for that of an existing Vault', () => {
     leftOut: [],
     expectedMounts: [{ path: 'auth/k8s/eu', type: 'kubernetes' }],
   });
+});
+
+test('only a key that is new in the real Vault keeps a minimum version that it cannot have', () => {
+  const key = (name: string) => ({ backend: 'keys', name, min_decryption_version: 3 });
+  const { stack } = localize({
+    vault_mount: { keys: { path: 'keys', type: 'transit' } },
+    vault_transit_secret_backend_key: { old: key('old'), new: key('new') },
+  });
+  expect(
+    stack.resources('vault_transit_secret_backend_key').map(({ config }) => config['min_decryption_version']),
+  ).toEqual([1, 3]);
+});
+
+test('a reference to something later in the stack stays', () => {
+  const jobs = 'vault_jwt_auth_backend.jobs';
+  const policy = `path "${value(`${jobs}.path`)}/{{identity.entity.aliases.${value(`${jobs}.accessor`)}.name}}" {}`;
+  const { stack } = localize({ vault_policy: { app: { policy } }, vault_jwt_auth_backend: { jobs: { path: 'jobs' } } });
+  expect(stack.at('vault_policy.app')!.config['policy']).toBe(policy);
 });

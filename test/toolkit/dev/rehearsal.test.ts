@@ -48,7 +48,7 @@ withVault('a rehearsal catches a value that Vault does not keep', async () => {
 
 withVault('a rehearsal performs and lists the steps of break-glass, once they are approved', async () => {
   const mount = "new KvEngine(this, 'old', { path: 'old' });";
-  const key = ".key('cards')";
+  const key = ".key('cards', { type: 'aes256-gcm96', minDecryptionVersion: 2, rotation: s.Duration.days(30) })";
   const tenant = (name: string, code: string) =>
     `${name}: class extends Construct { constructor(scope) { super(scope, '${name}'); ${code} } }`;
   const others = [
@@ -71,7 +71,6 @@ withVault('a rehearsal performs and lists the steps of break-glass, once they ar
     status: 0,
   });
   const { status, stdout, stderr } = await project.run('dev', '--base', 'main');
-  console.error(stderr + stdout); // LOOK
   expect(stderr).toMatch(/as ci-plan.*qa-tenant-shop: no changes/s);
   expect(stdout).toContain('vault secrets disable old');
   expect(stdout).toMatch(

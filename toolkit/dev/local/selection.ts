@@ -66,8 +66,10 @@ export class Selection {
 
   /** @returns whether it added anything */
   private addFrom(stack: SynthesizedStack): boolean {
-    const open = [...stack.allResources(), ...stack.allData()].filter((element) => !this.isApplied(element));
-    for (const element of open) {
+    const elements = [...stack.allResources(), ...stack.allData()];
+    const open = elements.filter((element) => !this.isApplied(element));
+    // Also those that are applied: they can refer to what was added since.
+    for (const element of elements) {
       const isData = element.address.startsWith('data.');
       const localize = isData ? dataSources[element.type] : vaultResources.get(element.type)?.local;
       if (!localize) continue;

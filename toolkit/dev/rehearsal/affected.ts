@@ -27,8 +27,24 @@ function insideVault(stacks: readonly SynthesizedStack[], name: string): unknown
   };
 }
 
-/** Keeps the changed stacks, those that depend on them, and all that these need. @param local Its dependencies are transitive. */
-export function affectedBy(changed: readonly string[], local: readonly SynthesizedStack[]): ReadonlySet<string> {
-  const withNeeds = local.map(({ name, dependencies }) => [name, ...dependencies]);
+/** Returns the changed stacks, those that depend on them, and all that these need. */
+export function affectedBy(changed: readonly string[], stacks: readonly SynthesizedStack[]): ReadonlySet<string> {
+  const withNeeds = stacks
+    .filter((stack) => stack.uses('vault'))
+    .map(({ name, dependencies }) => [name, ...dependencies]);
   return new Set(withNeeds.filter((names) => names.some((name) => changed.includes(name))).flat());
+}
+
+/** Returns the identities of the objects that the change creates. Those that it imports exist already. */
+export function addedObjects({ before, now }: Change): ReadonlySet<string> {
+  const identities = (stack: SynthesizedStack, resources = stack.allResources()): readonly string[] =>
+    resources.flatMap((resource) => stack.identityOf(resource)?.id ?? []);
+  const imported = now.flatMap((stack) =>
+    identities(
+      stack,
+      blocks(stack.json['import']).flatMap(({ to }) => stack.at(String(to)) ?? []),
+    ),
+  );
+  const existing = new Set([...before.flatMap((stack) => identities(stack)), ...imported]);
+  return new Set(now.flatMap((stack) => identities(stack)).filter((id) => !existing.has(id)));
 }

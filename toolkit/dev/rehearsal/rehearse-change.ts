@@ -9,7 +9,7 @@ import { counted } from '../../text';
 import { applyAsRoot, eachStack } from '../each-stack';
 import type { LeftOut } from '../local/local-stacks';
 import type { Sandbox } from '../sandbox';
-import { affectedBy, type Change, changedStacks } from './affected';
+import { addedObjects, affectedBy, type Change, changedStacks } from './affected';
 import { approvedSteps, destroyStack, needsBreakGlassApply, performSteps } from './break-glass';
 
 /** A change that was applied, and whose second plan was empty. */
@@ -30,7 +30,7 @@ export async function rehearseChange(io: Io, sandbox: Sandbox, change: Change): 
   io.info('Applying the base as root');
   await applyAsRoot(io, sandbox, before);
 
-  const { stacks, leftOut } = await sandbox.prepare(change.now);
+  const { stacks, leftOut } = await sandbox.prepare(change.now, addedObjects(change));
   const now = stacks.filter(({ name }) => affected.has(name));
   // The init ceremony of a new environment applies this stack with the root token.
   if (before.length === 0)

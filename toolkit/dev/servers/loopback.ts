@@ -18,8 +18,8 @@ export async function onFreePort<T>(start: (port: number) => Promise<T>, attempt
   });
 }
 
-/** Starts a server that refuses every request, also as a proxy. */
-export async function startDeadEnd(): Promise<{ readonly url: string; stop(): void }> {
-  const server = createServer((_, response) => response.writeHead(403).end('strongroom dev reaches nothing real.'));
+/** Starts a server that gives every request the same answer. As a proxy, it forwards nothing. */
+export async function startAnswering(status: number, body: string): Promise<{ readonly url: string; stop(): void }> {
+  const server = createServer((_, response) => response.writeHead(status).end(body));
   return { url: `http://127.0.0.1:${await listen(server)}`, stop: () => server.close().closeAllConnections() };
 }

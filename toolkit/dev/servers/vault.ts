@@ -45,6 +45,10 @@ export function startVault(program: string, folder: string, variables: Variables
 }
 
 export async function hasUi(address: string): Promise<boolean> {
-  const page = await send(`${address}/ui/`, { method: 'GET', seconds: 30, headers: {} }, text);
+  const page = await send(
+    `${address}/ui/`,
+    { method: 'GET', seconds: 30, headers: {}, body: undefined, ca: undefined },
+    text,
+  );
   return !page.includes('UI is not available');
 }

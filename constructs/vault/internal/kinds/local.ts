@@ -10,6 +10,8 @@ export interface StandIns {
   readonly publicKey: string;
   /** Database servers on loopback, by the identity of their connection. */
   readonly databases: ReadonlyMap<string, LocalDatabase>;
+  /** In a rehearsal, the identities of the objects that are new in the real Vault too. */
+  readonly added: ReadonlySet<string>;
 }
 
 export interface LocalDatabase {

@@ -26,7 +26,10 @@ export const transit: EngineKind = {
         `As break-glass, allow the deletion: vault write ${id}/config deletion_allowed=true`,
         applyAsBreakGlass,
       ],
-      local: unchanged,
+      // The real key can have been rotated. A new key has only version 1.
+      local: (config, { id, added }) => ({
+        config: added.has(id) ? config : { ...config, min_decryption_version: 1, min_encryption_version: 0 },
+      }),
     },
     vault_transit_secret_cache_config: { path: 'cache-config', analysed: true, local: unchanged },
   },
