@@ -50,6 +50,14 @@ scan:
     # Of the images, only those that a merge request adds.
     - npx strongroom scan --since "${base:-HEAD}"
 
+# Applies the change to a throw-away Vault, without credentials. It starts none if nothing inside Vault has changed.
+rehearse:
+  stage: check
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  script:
+    - npx strongroom dev --base "$base"
+
 # Scans all images, and keeps one issue about their vulnerabilities. It blocks no change.
 vulnerabilities:
   stage: report

@@ -17,6 +17,24 @@ jobs:
       contents: read
     uses: ./.github/workflows/check.yml
 
+  # Applies the change to a throw-away Vault, without credentials. It starts none if nothing inside Vault has changed.
+  rehearse:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    env:
+      STRONGROOM_ENVIRONMENTS: ${{ vars.STRONGROOM_ENVIRONMENTS }}
+      TERRAFORM_BINARY_NAME: ${{ vars.TERRAFORM_BINARY_NAME || 'terraform' }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          # HEAD is a merge, and HEAD^ is its base branch.
+          fetch-depth: 2
+      - uses: ./.github/actions/setup
+      - run: npx strongroom dev --base HEAD^
+
   # AWS and Vault trust this workflow on `main` only. It still runs the code, the packages and the setup action of the pull request, so its
   # role can only read.
   plan:
