@@ -1,9 +1,11 @@
 // A developer gets from the tarball to a secret: without root, with an empty home folder, and without Vault or Terraform on PATH.
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { chmodSync, copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { startDeadEnd } from '../../../toolkit/dev/servers/loopback';
 import { Skip } from '../results';
 import { Folder } from './folder';
 
@@ -20,8 +22,8 @@ export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Pr
     );
   const HOME = mkdtempSync(join(tmpdir(), 'developer-'));
   const ofNetwork = Object.entries(env).filter(([name]) => /_proxy$|^SSL_|_CA_|^npm_config_registry$/i.test(name));
-  // Nothing listens there, so the programs come from conda-forge or not at all.
-  const STRONGROOM_RELEASES_URL = 'http://127.0.0.1:1';
+  // The publisher refuses every request, so the programs come from conda-forge or not at all.
+  const { url: STRONGROOM_RELEASES_URL, stop } = await startDeadEnd();
   const project = new Folder(join(HOME, 'first'), {
     ...Object.fromEntries(ofNetwork),
     PATH,
@@ -45,6 +47,7 @@ export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Pr
     );
     return undefined;
   } finally {
+    stop();
     rmSync(HOME, { recursive: true, force: true });
   }
 }
