@@ -16,6 +16,7 @@ import { databasePortsOf } from './database-ports';
 import { needsOfDeliveries } from './deliveries';
 import { extensionOf } from './extension';
 import { GitopsStack } from './gitops-stack';
+import { groupRulesIn } from './group-rules';
 import { MonitoringStack } from './monitoring-stack';
 import { coveredMounts, mountsIn } from './mounts';
 import { autoscaledGroups } from './names';
@@ -119,9 +120,10 @@ export function addStacks(
   checkDatabases(environment, ofTenants);
   const builtIn = new Set(vault.node.findAll());
   extend(extensionOf(app, environment, network?.vpcId, bootstrap));
-  const mounts = mountsIn(allConstructs());
+  const constructs = allConstructs();
+  const mounts = mountsIn(constructs);
   const added = mounts.map(({ by }) => by).filter((by) => !builtIn.has(by) && TerraformStack.of(by) === vault);
-  vault.cover(coveredMounts(environment, mounts, removedMounts?.[given.name]), added);
+  vault.cover(coveredMounts(environment, mounts, removedMounts?.[given.name]), added, groupRulesIn(constructs));
   addWarnings(environment, appliedByCi(), mounts, bootstrap.addedForApply);
 }
 

@@ -1,4 +1,12 @@
-import { DefaultTokenResolver, StringConcat, TerraformResource, type TerraformStack, Token, Tokenization } from 'cdktf';
+import {
+  DefaultTokenResolver,
+  StringConcat,
+  TerraformDataSource,
+  TerraformResource,
+  type TerraformStack,
+  Token,
+  Tokenization,
+} from 'cdktf';
 import { type Identity, identityOf, type Named, named } from '../constructs/terraform/identity';
 
 /** Reads the arguments of a resource from its inputs and overrides, which is much faster than synthesizing it. It resolves no tokens. */
@@ -26,7 +34,7 @@ const resolver = new DefaultTokenResolver(new StringConcat());
 
 /** Resolves references between the resources of a complete stack, before it is synthesized. */
 export class ResourceReader {
-  private byAddress: ReadonlyMap<string, TerraformResource> | undefined;
+  private byAddress: ReadonlyMap<string, TerraformResource | TerraformDataSource> | undefined;
 
   constructor(private readonly stack: TerraformStack) {}
 
@@ -43,15 +51,28 @@ export class ResourceReader {
     return identityOf(endpoint, (address) => this.at(address))?.names[0] ?? value;
   }
 
+  /** Returns the resource or data source of this stack, if a value is one of its attributes. */
+  referredBy(value: unknown): TerraformResource | TerraformDataSource | undefined {
+    const address = /^\$\{(.+)\.\w+\}$/.exec(String(this.resolve(value)))?.[1];
+    return address === undefined ? undefined : this.elementAt(address);
+  }
+
   private at(address: string): Named | undefined {
+    const element = this.elementAt(address);
+    return element instanceof TerraformResource ? this.resolved(element) : undefined;
+  }
+
+  private elementAt(address: string): TerraformResource | TerraformDataSource | undefined {
     this.byAddress ??= new Map(
       this.stack.node
         .findAll()
-        .filter((node) => node instanceof TerraformResource)
-        .map((resource) => [`${resource.terraformResourceType}.${resource.friendlyUniqueId}`, resource]),
+        .filter((node) => node instanceof TerraformResource || node instanceof TerraformDataSource)
+        .map((element) => [
+          `${element instanceof TerraformDataSource ? 'data.' : ''}${element.terraformResourceType}.${element.friendlyUniqueId}`,
+          element,
+        ]),
     );
-    const resource = this.byAddress.get(address);
-    return resource && this.resolved(resource);
+    return this.byAddress.get(address);
   }
 
   private resolved(resource: TerraformResource): Named {

@@ -15,8 +15,10 @@ import { RateLimits } from '../constructs/vault/rate-limits';
 import { UiHeaders } from '../constructs/vault/ui-headers';
 import { compliance } from '../policies/compliance';
 import { type CoveredMount, MountAccess } from '../policies/mounts';
+import { people } from '../policies/names';
 import { snapshot } from '../policies/snapshot';
 import { EnvironmentStack } from './environment-stack';
+import type { GroupRules } from './group-rules';
 import { addLogins } from './vault-logins';
 import { vaultProvider } from './vault-provider';
 
@@ -41,10 +43,11 @@ const forgotten = (id: string) => ({ from: `vault_identity_group_policies.${id}`
  * and their policies: audit devices, quotas, headers and Raft belong to its owner.
  */
 export class VaultStack extends EnvironmentStack {
-  private readonly mounts = new MountAccess();
+  private readonly mounts: MountAccess;
 
   constructor(scope: Construct, environment: Environment, { delivers }: VaultStackProps) {
     super(scope, environment, 'vault');
+    this.mounts = new MountAccess(environment.existing.vault !== undefined);
     vaultProvider(this, environment);
     if (environment.existing.vault) {
       if (delivers) new OperatorCache(this, 'operator-cache');
@@ -80,8 +83,9 @@ export class VaultStack extends EnvironmentStack {
    *
    * @param added Resources with a mount that `extend` has added to this stack. CI can apply them only after its own policy.
    */
-  cover(mounts: readonly CoveredMount[], added: readonly IConstruct[]): void {
-    this.mounts.cover(mounts);
+  cover(mounts: readonly CoveredMount[], added: readonly IConstruct[], groupRules: GroupRules): void {
+    const personas = people.map((name) => this.node.tryFindChild(name)).filter((child) => child instanceof Principal);
+    this.mounts.cover(mounts, new Map(personas.map((persona) => [persona, groupRules(persona.policyName)])));
     const ciApply = this.node.tryFindChild('ci-apply');
     // A policy that refers to a resource waits for that resource.
     if (added.length === 0 || !(ciApply instanceof Principal) || Token.isUnresolved(ciApply.hcl)) return;

@@ -37,3 +37,13 @@ export function mountsOf(stacks: readonly SynthesizedStack[]): readonly Mount[] 
   });
   return [...builtInMounts, ...found.sort((a, b) => (a.path < b.path ? -1 : 1))];
 }
+
+/** Returns the paths of the mounts that stacks create or write into. */
+export function usedMountPaths(stacks: readonly SynthesizedStack[]): ReadonlySet<string> {
+  return new Set(
+    stacks.flatMap((stack) => {
+      const references = new References(stack);
+      return stack.allResources().flatMap((resource) => mountFor(resource, references)?.path ?? []);
+    }),
+  );
+}

@@ -5,7 +5,7 @@ import { createsMount, vaultResources } from '../../constructs/vault/internal/ki
 import { type ProjectRecord, typeOf } from '../../synth/record';
 import { synthesize } from '../../synth/synthesize';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
-import { mountsOf } from '../access/mounts';
+import { usedMountPaths } from '../access/mounts';
 
 type RecordedStack = ProjectRecord['environments'][string][string];
 
@@ -22,7 +22,8 @@ export function synthesizeApproved(
 }
 
 /**
- * Returns the removed mounts of a record, with those whose removal is approved now. A mount that the program has again is left out.
+ * Returns the removed mounts of a record, with those whose removal is approved now, and those that the program only wrote into.
+ * A mount that the program uses is left out.
  *
  * @param stacks Of all environments.
  * @param approvals Places of refusals, such as `tenant-shop/shop/kv`.
@@ -33,13 +34,38 @@ export function removedMountsAfter(
   approvals: readonly string[],
 ): RemovedMounts {
   const byEnvironment = [...groupBy(stacks, ({ environment }) => environment.name)].map(([name, own]) => {
-    const present = new Set(mountsOf(own).map(({ path }) => path));
+    const present = usedMountPaths(own);
+    const undeclared = undeclaredMounts(own[0]!.environment, Object.values(record.environments[name] ?? {}));
     const approved = own.map(({ part }) => approvedMounts(part, record.environments[name]?.[part] ?? {}, approvals));
-    const all: MountTypes = Object.assign({}, record.removedMounts?.[name], ...approved);
+    const all: MountTypes = Object.assign({}, record.removedMounts?.[name], undeclared, ...approved);
     const removed = Object.entries(all).filter(([path]) => !present.has(path));
     return removed.length > 0 ? { [name]: Object.fromEntries(removed.sort()) } : {};
   });
   return Object.assign({}, ...byEnvironment);
+}
+
+/** Returns the mounts that recorded resources write into, and that no stack creates. */
+function undeclaredMounts(
+  { existing }: SynthesizedStack['environment'],
+  recorded: readonly RecordedStack[],
+): MountTypes {
+  const resources = recorded
+    .flatMap((stack) => Object.entries(stack))
+    .map(([address, { id = '' }]) => ({ type: typeOf(address), id }));
+  const declared = resources
+    .filter(({ type }) => createsMount(type))
+    .map(({ id }) => id.replace(/^sys\/(mounts\/)?/, ''));
+  const covered = [...declared, 'auth/token', `auth/${existing?.vault?.kubernetesAuth ?? 'kubernetes'}`];
+  const mounts = resources.flatMap(({ type, id }) => {
+    const { place, argument, identity, mountType } = vaultResources.get(type) ?? {};
+    // In an existing Vault, the other engines belong to its owner.
+    const hasRules = place === 'in auth method' || (place === 'in engine' && !existing?.vault);
+    if (!hasRules || !mountType || covered.some((mount) => id.startsWith(`${mount}/`))) return [];
+    const template = identity?.((name) => (name === argument ? '<mount>' : '<name>'));
+    const endpoint = /<mount>([^<]+)/.exec(template ?? '')?.[1];
+    return endpoint && id.includes(endpoint) ? [[id.slice(0, id.lastIndexOf(endpoint)), mountType]] : [];
+  });
+  return Object.fromEntries(mounts);
 }
 
 function approvedMounts(part: string, recorded: RecordedStack, approvals: readonly string[]): MountTypes {

@@ -7,6 +7,7 @@ import { SqsQueue } from '@cdktf/provider-aws/lib/sqs-queue';
 import { JwtAuthBackendRole } from '@cdktf/provider-vault/lib/jwt-auth-backend-role';
 import { KubernetesAuthBackendRole } from '@cdktf/provider-vault/lib/kubernetes-auth-backend-role';
 import { Mount } from '@cdktf/provider-vault/lib/mount';
+import { Fn, TerraformVariable } from 'cdktf';
 import { Duration, GroupPolicy, KubernetesLogin, KvEngine, Principal, Workload } from '../../index';
 import { synthesizeAll } from '../all-stacks';
 import { synthesizeShop } from './small-project';
@@ -52,6 +53,8 @@ const { warnings } = synthesizeShop(
       const stack = addStack('extra', { providers: ['aws', 'vault'] });
       new SqsQueue(stack, 'queue');
       new Mount(stack, 'mount', { path: 'extra/+', type: 'database' });
+      new Mount(stack, 'variable', { path: new TerraformVariable(stack, 'path', {}).stringValue, type: 'database' });
+      new Mount(stack, 'function', { path: `extra/${Fn.lower('DB')}`, type: 'database' });
     },
   },
 );
@@ -72,6 +75,8 @@ const expected = {
   'tenant-shop/shop/unnamed-bucket': "aws_s3_bucket named 'terraform-…'",
   'extra/queue': 'no permission to create an aws_sqs_queue',
   'extra/mount': 'CI cannot configure this mount',
+  'extra/variable': 'CI cannot configure this mount',
+  'extra/function': 'CI cannot configure this mount',
 };
 
 test.each(Object.entries(expected))('%s gets a warning', (at, text) => {

@@ -1,5 +1,9 @@
+import { DatabaseSecretBackendRole } from '@cdktf/provider-vault/lib/database-secret-backend-role';
 import { policiesOf } from '../../../checks/access/principals';
+import { recordOf } from '../../../checks/changes/record';
+import { removedMountsAfter } from '../../../checks/changes/removed-mounts';
 import { synthesize } from '../../../synth/synthesize';
+import { synthesizeShop } from '../../stacks/small-project';
 import { config, smallProject } from '../../toolkit/review/check/small-project';
 
 test('CI keeps its rules for a removed mount, until another mount takes the path', async () => {
@@ -26,4 +30,21 @@ test('CI keeps its rules for a removed mount, until another mount takes the path
 
   project.replace(config, grant, grant + version1);
   expect(await covering()).toEqual([]);
+});
+
+test('the record keeps an engine that no stack declares, when its last resource is removed', () => {
+  const withRolesIn = (...backends: string[]) =>
+    synthesizeShop((shop) => {
+      for (const [index, backend] of backends.entries())
+        new DatabaseSecretBackendRole(shop, `role-${index}`, {
+          backend,
+          name: 'app',
+          dbName: 'db',
+          creationStatements: [],
+        });
+    });
+  const { environments, stacks } = withRolesIn('kept', 'by/hand');
+  expect(removedMountsAfter(recordOf(environments, stacks), withRolesIn('kept').stacks, [])).toEqual({
+    qa: { 'by/hand': 'database' },
+  });
 });
