@@ -13,4 +13,7 @@ export async function tenantNewCommand(name: string, options: Omit<TenantNewOpti
   if (tenant.database && tenant.database.host === undefined)
     console.log(`The host of ${name}-db is an example. Replace it in ${environments.map(fileOf).join(', ')}.`);
   console.log(`\nDeclare its secrets in ${files[0]}. Then run npx strongroom check --write, and commit the files.`);
+  console.log(
+    `The stack vault must be applied before tenant-${name}. The pipeline and npx strongroom apply ${names[0]} do both.`,
+  );
 }

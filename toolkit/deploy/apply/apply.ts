@@ -12,7 +12,9 @@ import { refuseChanges } from '../../review/refused-changes';
 import { counted, table } from '../../text';
 import { requireTerraform } from '../../toolchain/terraform-tool';
 import { refuseWithoutAccess } from '../cluster-access';
-import { applyStacks, checkSavedPlans } from './apply-stacks';
+import { checkSavedPlans } from './apply-stacks';
+import { applyKeepingRules } from './kept-rules';
+import { refuseMissingRules } from './missing-rules';
 import { type Selection, type SelectionOptions, selectStacks } from './selection';
 
 export interface ApplyOptions extends SelectionOptions {
@@ -43,11 +45,12 @@ export async function apply(given: EnvironmentContext, options: ApplyOptions = {
   refuseFindings(context, selection);
   refuseChanges(context, context.stacks);
   await checkPrerequisites(context, selection);
+  await refuseMissingRules(context, selection);
   if (!yes) await confirmApply(context, selection);
 
   context.writeStacks();
   await checkSavedPlans(context, selection, approve);
-  await applyStacks(context, selection, approve);
+  await applyKeepingRules(context, selection, approve);
   return resultOf(context, selection);
 }
 

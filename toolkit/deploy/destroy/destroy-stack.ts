@@ -158,8 +158,11 @@ async function allowedRemoval(
   const removal = new VaultRemoval((await connectToVault({ identity, stacks: [stack] })).vault, objects);
   const forbidden = await removal.forbidden();
   if (!forbidden) return removal;
+  const restore = /^\w+ (sys|auth)\//.test(forbidden)
+    ? ''
+    : ` That role has rules only for the engines that the program uses. If you removed this one, restore its tenant, and first run: npx strongroom apply ${environment.name} vault`;
   throw new UserError(
-    `Nothing was destroyed. Your token cannot ${forbidden}. Log in to Vault as ${breakGlassOf(environment)}, and run this again.`,
+    `Nothing was destroyed. Your token cannot ${forbidden}. Log in to Vault as ${breakGlassOf(environment)}, and run this again.${restore}`,
   );
 }
 
