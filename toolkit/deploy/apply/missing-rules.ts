@@ -6,7 +6,7 @@ import { ANY_SEGMENT } from '../../../constructs/vault/acl/overlap';
 import { parse } from '../../../constructs/vault/acl/parse';
 import { References } from '../../../synth/references';
 import type { SynthesizedStack } from '../../../synth/synthesized-stack';
-import { encodedPath, type VaultClient } from '../../clients/vault';
+import { encodedPath } from '../../clients/vault';
 import { vaultClient } from '../../clients/vault-connection';
 import type { EnvironmentContext } from '../../context';
 import type { Selection } from './selection';
@@ -16,7 +16,7 @@ export async function refuseMissingRules(context: EnvironmentContext, { toApply,
   const inVault = toApply.filter((stack) => stack.uses('vault'));
   if (inVault.length === 0 || inVault.some(({ part }) => part === 'vault')) return;
   // Terraform reports a Vault that does not answer.
-  const deployed = await deployedAcl(vaultClient(context).vault).catch(() => undefined);
+  const deployed = await deployedAcl(context).catch(() => undefined);
   const ofCi = deployed && policiesOf(context.stacks.filter(({ part }) => part === 'vault')).get('ci-apply');
   if (!deployed || !ofCi) return;
   const declared = new Acl([ofCi]);
@@ -31,7 +31,8 @@ export async function refuseMissingRules(context: EnvironmentContext, { toApply,
 }
 
 /** Reads the policies of a token of CI or break-glass. CI cannot ask Vault for its capabilities. */
-async function deployedAcl(vault: VaultClient): Promise<Acl | undefined> {
+async function deployedAcl(context: EnvironmentContext): Promise<Acl | undefined> {
+  const { vault } = vaultClient(context);
   const read = async (path: string) =>
     (await vault.expect('GET', encodedPath(path), { seconds: 30, retry: false })).data;
   const token = await read('auth/token/lookup-self');
