@@ -89,6 +89,11 @@ export async function withStoredToken(target: VaultTarget): Promise<Identity> {
 
 /** Variables with which Terraform connects to the same Vault, without the token. Paths are absolute, because it runs in a stack's folder. */
 export function vaultVariables({ variables }: Identity): Variables {
+  // The real state would describe the throw-away Vault, and that Vault would rotate the passwords of real databases.
+  if (variables['STRONGROOM_DEV'])
+    throw new UserError(
+      'This shell belongs to strongroom dev, and its Vault is a throw-away one. Leave it first: exit',
+    );
   const { VAULT_ADDR, VAULT_CACERT_BYTES, VAULT_TLS_SERVER_NAME } = variables;
   const paths = ['VAULT_CACERT', 'VAULT_CAPATH', 'VAULT_CLIENT_CERT', 'VAULT_CLIENT_KEY'].flatMap((name) =>
     variables[name] ? [[name, resolve(variables[name])]] : [],

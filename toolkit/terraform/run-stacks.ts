@@ -1,4 +1,3 @@
-import { UserError } from '../../constructs/user-error';
 import type { SynthesizedStack } from '../../synth/synthesized-stack';
 import { wavesAmong } from '../../synth/waves';
 import { type Progress, Terraform } from '../clients/terraform';
@@ -26,11 +25,6 @@ export async function runStacks(
   order: 'plan' | 'apply' | 'destroy',
   work: Work,
 ): Promise<boolean> {
-  // The real state would describe the throw-away Vault, and that Vault would rotate the passwords of real databases.
-  if (identity.variables['STRONGROOM_DEV'])
-    throw new UserError(
-      'This shell belongs to strongroom dev, and its Vault is a throw-away one. Leave it first: exit',
-    );
   const variables = {
     ...identity.variablesOf('AWS_', 'VAULT_', 'TF_VAR_', 'TF_TOKEN_', 'KUBECONFIG'),
     ...(order !== 'destroy' && placeholders(identity, stacks)),

@@ -25,7 +25,7 @@ export interface LocalDatabase {
 /** Terraform variables with the first password of each local database. */
 export const localPasswords = { writeOnly: 'write_only_password', stored: 'stored_password' } as const;
 
-export interface LocalSurroundings extends StandIns {
+interface LocalSurroundings extends StandIns {
   /** Identity of the resource. Empty if it has none. */
   readonly id: string;
   /** Returns an argument as text, with its references resolved. */
