@@ -11,12 +11,6 @@ export function printable(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\s]+/gu, ' ').trim();
 }
 
-/** Returns text without control characters and invisible characters. Line breaks, tabs and the colours of this program stay. */
-export function withoutControls(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: codes of colours begin with one.
-  return text.replace(/(\u001b\[(?:1|2|22|3[1-69])m)|\p{Cf}|[^\P{Cc}\n\t]/gu, '$1');
-}
-
 const bare = {
   ...{ top: '', 'top-mid': '', 'top-left': '', 'top-right': '' },
   ...{ bottom: '', 'bottom-mid': '', 'bottom-left': '', 'bottom-right': '' },

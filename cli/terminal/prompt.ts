@@ -1,8 +1,8 @@
 import { createInterface } from 'node:readline';
 import { UserError } from '../../constructs/user-error';
+import { withoutControls } from '../../toolkit/control-characters';
 import { encodingOf, exactTextOf, MiB } from '../../toolkit/input/read-input';
 import type { HiddenOptions } from '../../toolkit/io';
-import { withoutControls } from '../../toolkit/text';
 import { HiddenInput } from './hidden-input';
 
 const maxBytes = MiB;

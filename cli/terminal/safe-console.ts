@@ -1,4 +1,4 @@
-import { withoutControls } from '../../toolkit/text';
+import { withoutControls } from '../../toolkit/control-characters';
 
 /**
  * Runs `work` with a console that removes control characters. Reports contain names from AWS, Vault and Kubernetes that other people chose.

@@ -3,7 +3,7 @@ import { UserError } from '../../constructs/user-error';
 import { vaultAddressVariable } from '../../stacks/names';
 import { checksumsFile } from '../../synth/provider-checksums';
 import { registries, type TerraformProgram } from '../../synth/terraform-program';
-import { withoutControls } from '../text';
+import { withoutControls } from '../control-characters';
 
 /** A command of Terraform that has failed. */
 export interface FailedRun {

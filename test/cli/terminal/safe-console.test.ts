@@ -1,6 +1,6 @@
 import { createColors } from 'picocolors';
 import { withSafeConsole } from '../../../cli/terminal/safe-console';
-import { withoutControls } from '../../../toolkit/text';
+import { withoutControls } from '../../../toolkit/control-characters';
 import { restoreAfterEach } from '../../conditions';
 
 restoreAfterEach();
