@@ -131,7 +131,9 @@ function whyGone(was: Entry, { byId, added }: Program): readonly Reason[] {
   }
   if (!was.data) return [];
   // The name of a connection, a key or a generation is also its construct ID.
-  const successor = was.id && (inPlace ?? peers.find(({ path }) => parentOf(path) === parentOf(was.path)));
+  const siblings = peers.filter(({ path }) => parentOf(path) === parentOf(was.path));
+  const isAlike = ({ id = '', facts }: Entry) => !isMount(id) || facts?.['type'] === was.facts?.['type'];
+  const successor = was.id && (inPlace ?? siblings.find(isAlike));
   if (successor && successor.id !== undefined) return [renamed(was, successor)];
   const removed = { problem: 'It is removed. An apply would delete it with its data.', steps: removalSteps(was) };
   if (was.id !== undefined || peers.length === 0) return [removed];

@@ -61,12 +61,12 @@ withVault('a rehearsal performs and lists the steps of break-glass, once they ar
   expect(await project.run('check', '--write')).toMatchObject({ status: 0 });
   project
     .commit()
-    .replace(config, mount, "new KvEngine(new Construct(this, 'more'), 'kv', { path: 'new' });")
+    .replace(config, mount, "new s.SshEngine(this, 'ssh', { path: 'new' });")
     .replace(config, key, '')
     .replace(config, ", 'gone']", ']');
 
   const refused = await project.run('dev', '--base', 'main');
-  expect(refused.stderr).toContain('Nothing was rehearsed.');
+  expect(refused.stderr).toMatch(/Nothing was rehearsed.*vault secrets disable old/s);
   expect(await project.run(.../check --write --approve .*/.exec(refused.stderr)![0].split(' '))).toMatchObject({
     status: 0,
   });
@@ -77,5 +77,21 @@ withVault('a rehearsal performs and lists the steps of break-glass, once they ar
     /vault write keys\/keys\/cards\/config deletion_allowed=true\s+npx strongroom apply qa tenant-bank/,
   );
   expect(stdout).toContain('npx strongroom destroy qa tenant-gone');
+  expect(status).toBe(0);
+});
+
+withVault('a rehearsal replaces mounts where no approval is needed, and lists those that it left out', async () => {
+  const raw =
+    "new (require('@cdktf/provider-vault/lib/mount').Mount)(this, 'raw', { path: 'raw', type: 'consul', lifecycle: { preventDestroy: true } });";
+  const mounts = `new KvEngine(this, 'old', { path: 'old' }); ${raw}`;
+  const project = projectWith(mounts);
+  expect(await project.run('check', '--write')).toMatchObject({ status: 0 });
+  project
+    .replace('addresses.json', '"account":', '"undeployable": true, "account":')
+    .commit()
+    .replace(config, mounts, "new KvEngine(this, 'new', { path: 'new' });");
+  const { status, stdout, stderr } = await project.run('dev', '--base', 'main');
+  expect(stderr).toMatch(/as ci-plan.*qa-tenant-shop: no changes/s);
+  expect(stdout).toMatch(/vault secrets disable old\s+vault secrets disable raw/);
   expect(status).toBe(0);
 });

@@ -1,8 +1,10 @@
 // What a person does as break-glass before a change is merged.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { refusedResources } from '../../../checks/changes/changed-resources';
 import { entryOf } from '../../../checks/changes/record';
+import { removalSteps } from '../../../checks/changes/steps';
 import { only } from '../../../constructs/vault/internal/kinds/local';
 import { applyAsBreakGlass } from '../../../constructs/vault/internal/kinds/steps';
 import { SynthesizedStack } from '../../../synth/synthesized-stack';
@@ -14,14 +16,24 @@ import type { Sandbox } from '../sandbox';
 /**
  * Returns the steps that `check` showed for the changes of a stack, before they were approved.
  *
- * @param applied The local stack of the base.
+ * @param base A stack of the base, with what the rehearsal leaves out.
  * @param declared The stacks of the working tree.
  */
-export function approvedSteps(applied: SynthesizedStack, declared: readonly SynthesizedStack[]): readonly string[] {
-  const recorded = Object.fromEntries(
-    applied.allResources().map((resource) => [resource.address, entryOf(applied, resource)]),
+export function approvedSteps(base: SynthesizedStack, declared: readonly SynthesizedStack[]): readonly string[] {
+  const entries = base
+    .allResources()
+    .filter(({ type }) => type.startsWith('vault_'))
+    .map((resource) => ({ ...entryOf(base, resource), address: resource.address, type: resource.type }));
+  const recorded = Object.fromEntries(entries.map((entry) => [entry.address, entry]));
+  const kept = new Set(
+    declared.flatMap((stack) => stack.allResources().map((resource) => stack.identityOf(resource)?.id)),
   );
-  return refusedResources({ [applied.part]: recorded }, declared).flatMap(({ steps }) => steps);
+  const gone = entries.filter(({ data, id }) => data && id !== undefined && !kept.has(id));
+  return refusedResources({ [base.part]: recorded }, declared).flatMap(({ at, steps }) => {
+    // The steps of a renaming end with the removal of the old object.
+    const removed = gone.find(({ path }) => at === `${base.part}/${path}`);
+    return removed ? removalSteps(removed) : steps;
+  });
 }
 
 export function needsBreakGlassApply(steps: readonly string[]): boolean {
@@ -40,7 +52,8 @@ export async function performSteps(vault: VaultClient, steps: readonly string[])
     const [allow, settings] = /vault write (\S+) deletion_allowed=true$/.exec(step) ?? [];
     if (path)
       await vault.expect('DELETE', encodedPath(`sys/${kind === 'secrets' ? 'mounts' : kind}/${path}`), { seconds: 60 });
-    if (settings) await vault.expect('POST', encodedPath(settings), { body: { deletion_allowed: true } });
+    // The key can be left out. If it is there and this fails, the apply fails.
+    if (settings) await vault.call('POST', encodedPath(settings), { body: { deletion_allowed: true } });
     const command = disable ?? allow;
     if (command) performed.push(command);
   }

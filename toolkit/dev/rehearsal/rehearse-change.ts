@@ -55,7 +55,7 @@ export async function rehearseChange(io: Io, sandbox: Sandbox, change: Change): 
       stack,
       dropped.map(({ address }) => address),
     );
-    const steps = approvedSteps(stack, change.now);
+    const steps = approvedSteps(change.before.find((declared) => declared.name === name)!, change.now);
     breakGlass.push(...(await performSteps(sandbox.client(token), steps)));
     if (!needsBreakGlassApply(steps)) continue;
     byHand.add(name);

@@ -1,11 +1,15 @@
 import { refusalLines } from '../../../checks/changes/refusal';
 import { refusalsSince } from '../../../checks/changes/refusals';
+import { wasUndeployable } from '../../../checks/changes/undeployed';
+import type { Project } from '../../../config/project';
 import { UserError } from '../../../constructs/user-error';
 import { stacksAt } from '../../../synth/base-branch';
 import { readRecord } from '../../../synth/record';
-import { synthesizeOne } from '../../../synth/synthesize';
+import { environmentNamed, synthesizeOne } from '../../../synth/synthesize';
+import type { SynthesizedStack } from '../../../synth/synthesized-stack';
 import type { Context } from '../../context';
 import { pipelineEnvironments } from '../../deploy/ci/environments';
+import { mountsOf } from '../local/mounts';
 import { providePrograms } from '../programs';
 import { Sandbox } from '../sandbox';
 import { changedStacks } from './affected';
@@ -39,7 +43,11 @@ export async function rehearse(context: Context, options: RehearsalOptions): Pro
   const base = stacksAt(project, options.base, io.info);
   const rehearsals: Rehearsal[] = [];
   for (const [environment, now] of declared) {
-    const stacks = { before: base.filter((stack) => stack.environment.name === environment), now };
+    const before = base.filter((stack) => stack.environment.name === environment);
+    const stacks = {
+      before,
+      now: recordsRemovals(project, environment) ? now : keepingRules(project, environment, before),
+    };
     const changed = changedStacks(stacks);
     if (changed.length === 0) {
       rehearsals.push({ environment });
@@ -50,4 +58,16 @@ export async function rehearse(context: Context, options: RehearsalOptions): Pro
     rehearsals.push({ environment, change });
   }
   return rehearsals;
+}
+
+/** Only an approval records a removed mount, and some environments need no approvals. */
+function recordsRemovals({ root, environments }: Project, name: string): boolean {
+  const environment = environmentNamed(environments, name);
+  return !environment.disposable && !wasUndeployable(readRecord(root).fields[name] ?? {}, environment);
+}
+
+/** Synthesizes an environment in which CI keeps its rules for the mounts of the base, as it does during `apply`. */
+function keepingRules(project: Project, name: string, base: readonly SynthesizedStack[]): readonly SynthesizedStack[] {
+  const types = Object.fromEntries(mountsOf(base).created.map(({ path, type }) => [path, type]));
+  return synthesizeOne(name, { ...project, removedMounts: { [name]: types } }).stacks;
 }
