@@ -23,7 +23,11 @@ export type Progress = (line: string) => void;
 
 /** What a program prints, or undefined where it does not run or fails. */
 export async function output(program: string, ...args: string[]): Promise<string | undefined> {
-  const { stdout } = await promisify(execFile)(program, args, { timeout: 60_000 }).catch(() => ({ stdout: undefined }));
+  // Otherwise, `terraform --version` asks HashiCorp for a newer version.
+  const env = { ...machineVariables(), CHECKPOINT_DISABLE: '1' };
+  const { stdout } = await promisify(execFile)(program, args, { env, timeout: 60_000 }).catch(() => ({
+    stdout: undefined,
+  }));
   return stdout?.trim();
 }
 

@@ -107,6 +107,7 @@ withVault(
     ];
     const variables = {
       HOME: home.root,
+      CHECKPOINT_DISABLE: undefined,
       ...Object.fromEntries(addresses.map((name) => [name, `http://127.0.0.1:${port}`])),
       ...Object.fromEntries(secrets.map((name) => [name, 'real'])),
     };
