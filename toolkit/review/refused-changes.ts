@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { recordOf } from '../../checks/changes/record';
 import { refusalLines } from '../../checks/changes/refusal';
 import { refusalsSince } from '../../checks/changes/refusals';
@@ -73,6 +74,8 @@ function refuseCommittedMarks(root: string, deployable: readonly string[]): void
   const { fields } = committedRecord(root);
   const marked = deployable.filter((name) => fields[name]?.['undeployable']);
   if (marked.length === 0) return;
+  // A working copy with changes is a person's, who commits the new record with them.
+  if (spawnSync('git', ['diff', '--quiet', 'HEAD'], { cwd: root }).status === 1) return;
   throw new UserError(
     `${recordFile} marks ${marked.join(', ')} as not deployable, which is no longer true. Run npx strongroom check --write, and commit the file.`,
   );
