@@ -7,15 +7,22 @@ export function testUnless(reason: string | false | undefined) {
   };
 }
 
+/** The variables before the running test. A file and its helpers can both ask for them to be restored. */
+let beforeTest: NodeJS.ProcessEnv | undefined;
+
 /** Undoes what each test of the file does to variables and with spies. All files of a worker share one process. */
 export function restoreAfterEach(): void {
-  let before: NodeJS.ProcessEnv;
   beforeEach(() => {
-    before = { ...process.env };
+    beforeTest ??= { ...process.env };
   });
   afterEach(() => {
     jest.restoreAllMocks();
-    for (const name of Object.keys(process.env)) if (!(name in before)) delete process.env[name];
-    Object.assign(process.env, before);
+    if (beforeTest) restoreVariables(beforeTest);
+    beforeTest = undefined;
   });
+}
+
+export function restoreVariables(before: NodeJS.ProcessEnv): void {
+  for (const name of Object.keys(process.env)) if (!(name in before)) delete process.env[name];
+  Object.assign(process.env, before);
 }

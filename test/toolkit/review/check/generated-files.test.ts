@@ -141,7 +141,7 @@ describe('pipelines', () => {
     expect(workflows).toEqual(
       ['check', 'pull-request', 'vulnerabilities'].map((name) => `.github/workflows/${name}.yml`),
     );
-    expect(Object.keys(parsed(project, '.github/workflows/pull-request.yml').jobs)).toEqual(['check']);
+    expect(Object.keys(parsed(project, '.github/workflows/pull-request.yml').jobs)).toEqual(['check', 'rehearse']);
   });
 
   test('of GitLab need no repository at GitHub, but an environment', () => {
@@ -153,6 +153,7 @@ describe('pipelines', () => {
       'default',
       'test',
       'scan',
+      'rehearse',
       'vulnerabilities',
     ]);
   });

@@ -5,6 +5,7 @@ import { synthesize } from '../../../../synth/synthesize';
 import { ApplyRecords } from '../../../../toolkit/review/plan/apply-records';
 import { fakeTerraform } from '../../../cli/fake-terraform';
 import { runProgram } from '../../../cli/run-program';
+import { restoreVariables } from '../../../conditions';
 import { testContext } from '../../../context';
 import { config, Folder, smallProject } from '../check/small-project';
 
@@ -48,9 +49,11 @@ beforeAll(async () => {
     write();
     cpSync(join(stacks[0]!.directory, '../..'), baseOutput.root, { recursive: true });
     for (const { part } of stacks) aws.put(stateOf(part), state);
+    const before = { ...process.env };
     Object.assign(process.env, aws.variables);
     const records = new ApplyRecords({ ...testContext(), environment: environments[0]! }, stacks);
     for (const stack of stacks) await records.record(stack, await records.inputsOf(stack));
+    restoreVariables(before);
   });
   applied = new Map(aws.objects);
 });
