@@ -23,7 +23,8 @@ function importsOf(files: Readonly<Record<string, string>>) {
   mkdirSync(join(root, 'constructs'));
   writeFileSync(join(root, 'tsconfig.json'), '{ "compilerOptions": { "strict": true, "lib": ["ES5"], "types": [] } }');
   for (const [name, text] of Object.entries(files)) writeFileSync(join(root, `constructs/${name}.ts`), text);
-  return parseEntries(printEntries(new Surface(root, {}).importEntries()));
+  for (const entry of ['index.ts', 'testing.ts']) writeFileSync(join(root, entry), 'export {};');
+  return parseEntries(printEntries(new Surface(root).importEntries()));
 }
 
 const released = importsOf({ key });
