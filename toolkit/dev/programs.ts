@@ -11,7 +11,7 @@ import { setting } from '../machine';
 import { cacheFolder, intoCache } from '../toolchain/cache';
 import { installFromConda } from '../toolchain/conda';
 import { provideProgram } from '../toolchain/programs';
-import { releases } from '../toolchain/releases';
+import { platform, releases } from '../toolchain/releases';
 import { terraformVersion } from '../toolchain/terraform-tool';
 import { terraformBlock } from './local/local-stacks';
 
@@ -19,15 +19,15 @@ import { terraformBlock } from './local/local-stacks';
 export interface Programs {
   readonly vault: string;
   readonly terraform: string;
-  /** Folder with `hashicorp/vault` of conda-forge. @default - Terraform installs the provider from the mirror, or from its registry */
-  readonly condaProviders?: string | undefined;
+  /** Folder with the Vault provider of conda-forge. @default - Terraform installs the provider from the mirror, or from its registry */
+  readonly condaProvider?: string | undefined;
 }
 
 /** Finds or fetches what a sandbox runs. @throws UserError with the commands that install a program, if that fails. */
 export async function providePrograms({ io }: Caller): Promise<Programs> {
   const vault = await provideProgram(io, releases.vault);
   const terraform = await provideTerraform(io);
-  return { vault, terraform, condaProviders: isMirrored() ? undefined : await providerFromConda(io) };
+  return { vault, terraform, condaProvider: isMirrored() ? undefined : await providerFromConda(io) };
 }
 
 async function provideTerraform(io: Io): Promise<string> {
@@ -49,7 +49,15 @@ function providerAddress(): string {
 async function providerFromConda(io: Io): Promise<string | undefined> {
   const name = 'terraform-provider-vault';
   const cached = `fetched-${name}-${providers.vault}`;
-  const plugins = join(cacheFolder, cached, 'plugins', registries.Terraform);
+  const plugins = join(
+    cacheFolder,
+    cached,
+    'plugins',
+    registries.Terraform,
+    'hashicorp/vault',
+    providers.vault,
+    platform,
+  );
   if (existsSync(plugins)) return plugins;
   try {
     await io.withStatus((status) =>
@@ -63,10 +71,11 @@ async function providerFromConda(io: Io): Promise<string | undefined> {
 }
 
 /** Installs and verifies the Vault provider in a new folder, once for all stacks. */
-export async function installProvider({ terraform, condaProviders }: Programs, directory: string): Promise<void> {
-  const installed = join(directory, '.terraform/providers');
+export async function installProvider({ terraform, condaProvider }: Programs, directory: string): Promise<void> {
+  const installed = join(directory, '.terraform/providers', providerAddress(), providers.vault);
   mkdirSync(installed, { recursive: true });
-  if (condaProviders) return symlinkSync(condaProviders, join(installed, terraformProgram().registry));
+  // Terraform follows a link only in the place of a platform's folder.
+  if (condaProvider) return symlinkSync(condaProvider, join(installed, platform));
   writeFileSync(join(directory, 'cdk.tf.json'), JSON.stringify({ terraform: terraformBlock }));
   await new Terraform({ TERRAFORM_BINARY_NAME: terraform }, directory).init({ name: 'provider', directory });
 }

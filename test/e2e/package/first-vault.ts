@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { chmodSync, copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { startDeadEnd } from '../../../toolkit/dev/servers/loopback';
@@ -12,15 +12,9 @@ import { Folder } from './folder';
 const asUser = process.getuid?.() === 0 ? 'setpriv --reuid 65534 --regid 65534 --clear-groups ' : '';
 
 export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Promise<undefined> {
-  const lacksPrograms = (folder: string) => !['vault', 'terraform'].some((name) => existsSync(join(folder, name)));
-  const PATH = env['PATH']!.split(delimiter).filter(lacksPrograms).join(delimiter);
-  if (
-    spawnSync('sh', ['-c', `${asUser}sh -c 'micromamba --version && node --version'`], { env: { PATH } }).status !== 0
-  )
-    throw new Skip(
-      'a user without root and without Vault on PATH has no micromamba or no Node.js, so dev fetches nothing',
-    );
   const HOME = mkdtempSync(join(tmpdir(), 'developer-'));
+  chmodSync(HOME, 0o777);
+  const PATH = withoutPrograms(env['PATH']!, HOME);
   const ofNetwork = Object.entries(env).filter(([name]) => /_proxy$|^SSL_|_CA_|^npm_config_registry$/i.test(name));
   // The publisher refuses every request, so the programs come from conda-forge or not at all.
   const { url: STRONGROOM_RELEASES_URL, stop } = await startDeadEnd();
@@ -32,8 +26,14 @@ export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Pr
   });
   const run = (command: string, exitCode = 0) => project.run(asUser + command, exitCode);
   try {
+    if (
+      spawnSync('sh', ['-c', `${asUser}sh -c 'micromamba --version && node --version'`], { env: { PATH } }).status !== 0
+    )
+      throw new Skip(
+        'a user without root and without Vault on PATH has no micromamba or no Node.js, so dev fetches nothing',
+      );
     copyFileSync(tarball, join(HOME, 'strongroom.tgz'));
-    for (const path of [HOME, project.path, join(HOME, 'strongroom.tgz')]) chmodSync(path, 0o777);
+    for (const path of [project.path, join(HOME, 'strongroom.tgz')]) chmodSync(path, 0o777);
     for (const command of ['npm init -y', 'npm install ../strongroom.tgz', 'npx strongroom new', 'npm install'])
       await run(command);
     const asApp = 'npx strongroom dev --as demo-app -- vault kv';
@@ -50,4 +50,18 @@ export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Pr
     stop();
     rmSync(HOME, { recursive: true, force: true });
   }
+}
+
+/** Replaces each folder of a PATH that has Vault or Terraform by one with links to its other programs. */
+function withoutPrograms(path: string, home: string): string {
+  const hidden = ['vault', 'terraform'];
+  const folders = path.split(delimiter).map((folder, index) => {
+    if (!hidden.some((name) => existsSync(join(folder, name)))) return folder;
+    const links = join(home, `bin-${index}`);
+    mkdirSync(links);
+    for (const name of readdirSync(folder))
+      if (!hidden.includes(name)) symlinkSync(join(folder, name), join(links, name));
+    return links;
+  });
+  return folders.join(delimiter);
 }
