@@ -57,7 +57,14 @@ export function denies(policy: unknown, action: string): boolean {
   return (statements(policy) ?? [])
     .filter(({ allows, principals }) => !allows && principals.includes('*'))
     .filter(({ resources, notResources }) => resources.some(isOwn) && !notResources.some(isOwn))
+    .filter((statement) => statement.actions.includes(action) || dependsOnlyOnCaller(statement))
     .some((statement) => coversAction(statement, action));
+}
+
+/** A wide denial with another condition, such as that of all requests without TLS, stops no particular action. */
+function dependsOnlyOnCaller({ conditions }: Statement): boolean {
+  const keys = conditions.flatMap(Object.values).flatMap(blocks).flatMap(Object.keys);
+  return keys.every((key) => /^aws:(PrincipalArn|userid)$/i.test(key));
 }
 
 function parse(policy: unknown): unknown {
