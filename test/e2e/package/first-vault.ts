@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { listen } from '../../../region/listen';
+import { startAnswering } from '../../../toolkit/dev/servers/loopback';
 import { Skip } from '../results';
 import { Folder } from './folder';
 
@@ -17,8 +17,7 @@ export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Pr
   const PATH = withoutPrograms(env['PATH']!, HOME);
   const ofNetwork = Object.entries(env).filter(([name]) => /_proxy$|^SSL_|_CA_|^npm_config_registry$/i.test(name));
   // The publisher refuses every request, so the programs come from conda-forge or not at all.
-  const { url: STRONGROOM_RELEASES_URL, server } = await listen();
-  server.on('request', (_, response) => response.writeHead(403).end());
+  const { url: STRONGROOM_RELEASES_URL, stop } = await startAnswering(403, '');
   const project = new Folder(join(HOME, 'first'), {
     ...Object.fromEntries(ofNetwork),
     PATH,
@@ -48,7 +47,7 @@ export async function useFirstVault(tarball: string, env: NodeJS.ProcessEnv): Pr
     );
     return undefined;
   } finally {
-    server.close();
+    stop();
     rmSync(HOME, { recursive: true, force: true });
   }
 }
