@@ -16,7 +16,7 @@ export function leftOutLines(leftOut: readonly LeftOut[]): readonly string[] {
   return ['', colour.bold('Left out, because it'), ...groups];
 }
 
-/** What is outside Vault is listed by its type. */
+/** Returns the type of a resource outside Vault, and the construct path of any other. */
 function nameOf({ stack, path, address, reason }: LeftOut): string {
   if (reason === outsideVault) return address.replace(/\.[^.]+$/, '');
   return path === stack ? `${stack}/${address}` : path.replace(/\/Resource$/, '');

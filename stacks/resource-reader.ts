@@ -11,6 +11,7 @@ import { type Identity, identityOf, type Named, named } from '../constructs/terr
 
 /** Reads the arguments of a resource from its inputs and overrides, which is much faster than synthesizing it. It resolves no tokens. */
 export function inputsOf(resource: TerraformResource): Named {
+  // CDKTF has no public getter for overrides.
   const { rawOverrides } = resource as unknown as { readonly rawOverrides: Readonly<Record<string, unknown>> };
   const meta: Readonly<Record<string, unknown>> = {
     count: resource.count,

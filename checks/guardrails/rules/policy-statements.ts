@@ -61,7 +61,7 @@ export function denies(policy: unknown, action: string): boolean {
     .some((statement) => coversAction(statement, action));
 }
 
-/** A wide denial with another condition, such as that of all requests without TLS, stops no particular action. */
+/** Whether the conditions name only the caller. A caller can avoid other denials, for example by using TLS. */
 function dependsOnlyOnCaller({ conditions }: Statement): boolean {
   const keys = conditions.flatMap(Object.values).flatMap(blocks).flatMap(Object.keys);
   return keys.every((key) => /^aws:(PrincipalArn|userid)$/i.test(key));

@@ -1,9 +1,9 @@
 import type { Endpoint, PathRules } from './paths';
 import type { Arguments, ResourceDescription } from './resource';
 
-/** What secrets engines and auth methods have in common. All paths are relative to the mount. */
+/** Fields that secrets engines and auth methods share. All paths are relative to the mount. */
 interface MountKind {
-  /** As `vault secrets enable` and `vault auth enable` take it. */
+  /** Name of the type in `vault secrets enable` or `vault auth enable`. */
   readonly type: string;
   /** Other names of the type. @default - none */
   readonly otherTypes?: readonly string[];
@@ -54,7 +54,7 @@ export interface EngineRules {
   readonly read?: PathRules;
   /** Create and change what Terraform manages, and delete what holds no data. */
   readonly write?: PathRules;
-  /** What only break-glass may do, such as deleting what holds data. */
+  /** Rules that only break-glass gets, for example to delete objects that hold data. */
   readonly repair?: PathRules;
   /** Read the names, ages and labels of secrets. */
   readonly metadata?: PathRules;
@@ -62,7 +62,7 @@ export interface EngineRules {
   readonly fieldNames?: PathRules;
 }
 
-/** What `strongroom import` reads from an engine. */
+/** The parts of an engine that `strongroom import` reads. */
 export interface ImportedContents {
   /** Path of the configuration. @default - none is read */
   readonly config?: string;
@@ -90,7 +90,7 @@ export interface AuthKind extends MountKind {
   readonly settings?: readonly string[];
   /** The setting that the live report reads. It must return no credentials. @default - none */
   readonly reportedSetting?: string;
-  /** What Terraform reads besides roles and settings. @default - nothing */
+  /** Paths that Terraform reads besides roles and settings. @default - nothing */
   readonly alsoRead?: PathRules;
   /**
    * What the entity alias of a login stands for. A member of a directory gets the policies of the settings, of the user and of the user's
